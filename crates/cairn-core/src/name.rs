@@ -21,6 +21,9 @@ pub struct Name {
 /// The group of tests; no package can be in it.
 const TESTS: &str = "tests";
 
+/// The end of the name of a test that runs upstream's suite.
+const UPSTREAM: &str = ".upstream";
+
 /// Why a text is no package name.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{text:?} is not a package name: {reason}")]
@@ -55,6 +58,13 @@ impl Name {
         Self { text: format!("{TESTS}/{}", self.flat()), slash: TESTS.len() }
     }
 
+    /// `tests/core-zlib.upstream`: the test suite in the sources of `core/zlib`.
+    pub fn upstream_test(&self) -> Self {
+        let mut test = self.test();
+        test.text.push_str(UPSTREAM);
+        test
+    }
+
     /// Whether it is in the group of the tests.
     pub fn is_test(&self) -> bool {
         self.group() == TESTS
@@ -62,7 +72,8 @@ impl Name {
 
     /// `core/zlib` of `tests/core-zlib`; `None` of what is no test.
     pub fn tested(&self) -> Option<Self> {
-        if self.is_test() { Self::from_flat(self.base()).ok() } else { None }
+        let flat = self.base().strip_suffix(UPSTREAM).unwrap_or(self.base());
+        if self.is_test() { Self::from_flat(flat).ok() } else { None }
     }
 
     /// Reads [`Name::flat`] back.

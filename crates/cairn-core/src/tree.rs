@@ -5,11 +5,12 @@
 //!                     patches/…         the context: every file beside it that the
 //!                     files/…           ignore file does not hide
 //!                     test              a Containerfile that tries the finished image
+//!                     upstream-test     more stages, which run the test suite in the sources
 //!                     opaque            what in the sources nobody can read, and why
 //! ```
 //!
-//! `test` and `opaque` are no part of the context ([`BESIDE`]): neither reaches an
-//! image, so neither is in a definition digest.
+//! The last three are not part of the context ([`BESIDE`]): they reach no
+//! image, so they are not in a definition digest.
 //!
 //! A package whose Containerfile is wrong does not stop the others: it is kept in
 //! [`Tree::broken`] and counts only for who needs it.
@@ -22,6 +23,7 @@ mod cache;
 mod load;
 mod read;
 mod recipe;
+mod upstream;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -32,7 +34,7 @@ use crate::plan::{ImageRef, Needs};
 
 pub use crate::name::{BadName, Name};
 pub use cache::StatCache;
-pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, ignore_file};
+pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
 pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;
 
@@ -124,10 +126,13 @@ impl Tree {
 
     /// The tree in which every test is a package like the others.
     pub fn with_tests(mut self) -> Self {
-        for (name, test) in std::mem::take(&mut self.tests) {
+        let own = std::mem::take(&mut self.tests).into_iter().map(|(name, test)| (name.test(), test));
+        let suite = |one: &Package| Some((one.name.upstream_test(), upstream::test(one).transpose()?));
+        let suites: Vec<_> = self.packages.values().filter_map(suite).collect();
+        for (name, test) in own.chain(suites) {
             match test {
-                Ok(test) => drop(self.packages.insert(name.test(), test)),
-                Err(error) => drop(self.broken.insert(name.test(), error)),
+                Ok(test) => drop(self.packages.insert(name, test)),
+                Err(error) => drop(self.broken.insert(name, error)),
             }
         }
         self

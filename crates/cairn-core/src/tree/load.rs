@@ -23,12 +23,15 @@ pub const RECIPE: &str = "Containerfile";
 /// A Containerfile beside it whose steps must succeed on the finished image.
 pub const TEST: &str = "test";
 
+/// Stages that continue the Containerfile and run the test suite in the sources.
+pub const UPSTREAM_TEST: &str = "upstream-test";
+
 /// What in the sources is left unread, and why.
 pub const OPAQUE: &str = "opaque";
 
 /// Files beside a Containerfile that are no part of its context, whatever an ignore
 /// file says: a change of them cannot change the image.
-pub const BESIDE: [&str; 2] = [TEST, OPAQUE];
+pub const BESIDE: [&str; 3] = [TEST, UPSTREAM_TEST, OPAQUE];
 
 /// A context with more files is a mistake.
 const MAX_FILES: usize = 100_000;

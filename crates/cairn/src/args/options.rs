@@ -120,6 +120,9 @@ pub struct Test {
     /// Run tests again that have passed on the same images
     #[arg(long)]
     pub again: bool,
+    /// Run the test suite in each package's sources instead (the file upstream-test)
+    #[arg(long)]
+    pub upstream: bool,
 }
 
 #[derive(Debug, Args)]

@@ -3,7 +3,7 @@
 //! A test is the Containerfile `packages/GROUP/NAME/test`; its steps must succeed. To
 //! the engine it is a package `tests/GROUP-NAME` that nothing is built on, so it has the
 //! sandbox, logs and step cache of a build: an unchanged test of an unchanged image is
-//! not run again.
+//! not run again. `--upstream` does the same with `upstream-test`.
 
 use crate::args::{Global, Test};
 use crate::error::{Failure, Result};
@@ -11,7 +11,7 @@ use crate::output::{Output, duration, print_json, visible};
 use crate::session;
 use cairn_build::{Attempt, Engine};
 use cairn_core::json::Value;
-use cairn_core::tree::Name;
+use cairn_core::tree::{Name, TEST, UPSTREAM_TEST};
 
 /// How the test of one package ended.
 enum Outcome {
@@ -21,35 +21,58 @@ enum Outcome {
     Failed(String),
     /// Something it needs could not be built.
     NotRun,
-    /// There is none.
-    Missing,
+    /// This file does not exist.
+    Missing(&'static str),
+}
+
+/// One test that was asked for.
+struct Wanted {
+    package: Name,
+    test: Name,
+    file: &'static str,
+}
+
+impl Wanted {
+    /// `name` is a package, or one of its tests.
+    fn new(name: &Name, upstream: bool) -> Self {
+        let package = name.tested().unwrap_or_else(|| name.clone());
+        match upstream || *name == package.upstream_test() {
+            true => Self { test: package.upstream_test(), package, file: UPSTREAM_TEST },
+            false => Self { test: package.test(), package, file: TEST },
+        }
+    }
 }
 
 pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
     let mut engine = session::engine_on(global, &args.how, false, output, |tree| Ok(tree.with_tests()))?;
     engine.options.retest = args.again;
     let names = session::targets(&engine.tree, &args.packages)?;
-    let names: Vec<Name> = names.iter().map(tested).collect();
-    let tests: Vec<Name> = names.iter().map(Name::test).filter(|test| exists(&engine, test)).collect();
+    let mut wanted: Vec<Wanted> = names.iter().map(|name| Wanted::new(name, args.upstream)).collect();
+    let tests: Vec<Name> =
+        wanted.iter().map(|one| one.test.clone()).filter(|test| exists(&engine, test)).collect();
+    // Few packages have a suite, so "all" means those that do.
+    if args.upstream && args.packages.names.is_empty() && !tests.is_empty() {
+        wanted.retain(|one| tests.contains(&one.test));
+    }
     tests.iter().try_for_each(|test| session::known(&engine.tree, test))?;
     let attempt = engine.attempt(&tests).map_err(|e| session::failure(&e))?;
     let mut wrong = Vec::new();
-    for name in &names {
-        let outcome = outcome(&engine, name, &attempt);
-        report(name, &outcome, output);
+    for one in &wanted {
+        let outcome = outcome(&engine, one, &attempt);
+        report(&one.package, &outcome, output);
         if !matches!(outcome, Outcome::Passed(_)) {
-            wrong.push(name);
+            wrong.push(one);
         }
     }
     for (name, error) in attempt.failed.iter().filter(|(name, _)| !name.is_test()) {
         output.note(&format!("{name} was not built: {error}"));
     }
-    let Some(first) = wrong.first() else { return Ok(()) };
-    let failure = Failure::failed(format!("{} of {} tests did not pass", wrong.len(), names.len()));
-    Err(if exists(&engine, &first.test()) {
-        failure.hint(format!("cairn log {0}   or   cairn shell {0}", first.test()))
+    let Some(Wanted { package, test, file }) = wrong.first() else { return Ok(()) };
+    let failure = Failure::failed(format!("{} of {} tests did not pass", wrong.len(), wanted.len()));
+    Err(if exists(&engine, test) {
+        failure.hint(format!("cairn log {test}   or   cairn shell {test}"))
     } else {
-        failure.hint(format!("write packages/{first}/test: docs/packaging.md has an example"))
+        failure.hint(format!("write packages/{package}/{file}: docs/packaging.md has an example"))
     })
 }
 
@@ -57,20 +80,14 @@ fn exists(engine: &Engine, test: &Name) -> bool {
     engine.tree.packages.contains_key(test) || engine.tree.broken.contains_key(test)
 }
 
-/// The package, also if its test was named.
-fn tested(name: &Name) -> Name {
-    name.tested().unwrap_or_else(|| name.clone())
-}
-
-fn outcome(engine: &Engine, name: &Name, attempt: &Attempt) -> Outcome {
-    let test = name.test();
-    if let Some(built) = attempt.built.iter().find(|built| built.record.name == test) {
+fn outcome(engine: &Engine, Wanted { test, file, .. }: &Wanted, attempt: &Attempt) -> Outcome {
+    if let Some(built) = attempt.built.iter().find(|built| built.record.name == *test) {
         return Outcome::Passed((!built.cached).then_some(built.seconds));
     }
-    match attempt.failed.iter().find(|(failed, _)| *failed == test) {
+    match attempt.failed.iter().find(|(failed, _)| failed == test) {
         Some((_, error)) => Outcome::Failed(error.to_string()),
-        None if exists(engine, &test) => Outcome::NotRun,
-        None => Outcome::Missing,
+        None if exists(engine, test) => Outcome::NotRun,
+        None => Outcome::Missing(file),
     }
 }
 
@@ -87,7 +104,7 @@ fn report(name: &Name, outcome: &Outcome, output: Output) {
             visible(error).lines().for_each(|line| println!("  {line}"));
         }
         Outcome::NotRun => println!("NOT RUN  {name}  something it needs is not built"),
-        Outcome::Missing => println!("NO TEST  {name}  expected packages/{name}/test"),
+        Outcome::Missing(file) => println!("NO TEST  {name}  expected packages/{name}/{file}"),
     }
 }
 
@@ -96,7 +113,7 @@ fn json(name: &Name, outcome: &Outcome) -> Value {
         Outcome::Passed(seconds) => ("passed", seconds.is_none(), *seconds, None),
         Outcome::Failed(error) => ("failed", false, None, Some(error.as_str())),
         Outcome::NotRun => ("not-run", false, None, None),
-        Outcome::Missing => ("missing", false, None, None),
+        Outcome::Missing(_) => ("missing", false, None, None),
     };
     let number = |seconds: f64| Value::Number((seconds * 1000.0).round() as i64);
     Value::object([

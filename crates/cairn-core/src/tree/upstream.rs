@@ -1,0 +1,32 @@
+//! The test suite that comes with a package's sources.
+//!
+//! Such a suite runs in the folder where the package was compiled. So [`UPSTREAM_TEST`] is read as
+//! the continuation of the Containerfile: it begins with `FROM build`, and finished steps are reused.
+
+use super::{Error, FileEntry, FileKind, LazyRecipe, Package, RECIPE, UPSTREAM_TEST, read_text};
+use crate::digest::Digest;
+use crate::plan;
+
+/// The package that runs the suite of `package`; `None` if it has no such file.
+pub(super) fn test(package: &Package) -> Result<Option<Package>, Error> {
+    let Some(stages) = read_text(&package.dir, UPSTREAM_TEST)? else { return Ok(None) };
+    let first = &package.recipe.text;
+    let text = format!("{}\n{stages}", first.strip_suffix('\n').unwrap_or(first));
+    let kind = FileKind::File { digest: Digest::of(text.as_bytes()), executable: false };
+    // Lines are counted through both files.
+    let shown = package.dir.join(format!("{{{RECIPE},{UPSTREAM_TEST}}}"));
+    let error = |error| Error::Recipe(Box::new(error));
+    let recipe = LazyRecipe::parse(&shown.to_string_lossy(), text).map_err(error)?;
+    // Without a new stage, building the package would count as passing its suite.
+    if recipe.stages.len() == package.recipe.stages.len() {
+        let path = package.dir.join(UPSTREAM_TEST);
+        return Err(Error::Entry { path, what: "it has no stage: begin it with FROM build" });
+    }
+    Ok(Some(Package {
+        name: package.name.upstream_test(),
+        needs: plan::needs(&recipe, &package.args).map_err(error)?,
+        recipe,
+        containerfile: FileEntry { path: RECIPE.to_owned(), kind },
+        ..package.clone()
+    }))
+}
