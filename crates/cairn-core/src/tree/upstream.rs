@@ -12,16 +12,20 @@ pub(super) fn test(package: &Package) -> Result<Option<Package>, Error> {
     let Some(stages) = read_text(&package.dir, UPSTREAM_TEST)? else { return Ok(None) };
     let first = &package.recipe.text;
     let text = format!("{}\n{stages}", first.strip_suffix('\n').unwrap_or(first));
-    let kind = FileKind::File { digest: Digest::of(text.as_bytes()), executable: false };
     // Lines are counted through both files.
     let shown = package.dir.join(format!("{{{RECIPE},{UPSTREAM_TEST}}}"));
     let error = |error| Error::Recipe(Box::new(error));
-    let recipe = LazyRecipe::parse(&shown.to_string_lossy(), text).map_err(error)?;
+    let parse = |text| LazyRecipe::parse(&shown.to_string_lossy(), text).map_err(error);
+    let last = parse(text.clone())?.stages.len() - 1;
     // Without a new stage, building the package would count as passing its suite.
-    if recipe.stages.len() == package.recipe.stages.len() {
+    if last < package.recipe.stages.len() {
         let path = package.dir.join(UPSTREAM_TEST);
         return Err(Error::Entry { path, what: "it has no stage: begin it with FROM build" });
     }
+    // The result is an empty image: the build folder is large, and its history may name a mirror.
+    let recipe =
+        parse(format!("{text}\nWORKDIR /.passed\nFROM scratch\nCOPY --from={last} /.passed /.passed\n"))?;
+    let kind = FileKind::File { digest: Digest::of(recipe.text.as_bytes()), executable: false };
     Ok(Some(Package {
         name: package.name.upstream_test(),
         needs: plan::needs(&recipe, &package.args).map_err(error)?,
