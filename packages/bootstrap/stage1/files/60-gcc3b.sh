@@ -8,7 +8,8 @@ configure_and_build /build/gcc3/objb /opt/gcc3 c,c++ /opt/gcc3a/bin/gcc -O1
 
 # ALL_GCC_C is emptied because it would want `all` of gcc again, with the manuals.
 cd /build/gcc3/objb
-make ALL_GCC_C= configure-target-libstdc++-v3
+# No precompiled headers: they are dumps of memory, with addresses that the kernel chose.
+enable_libstdcxx_pch=no make ALL_GCC_C= configure-target-libstdc++-v3
 make -j2 ALL_GCC_C= all-target-libstdc++-v3
 make ALL_GCC_C= install-target-libstdc++-v3
 rm -rf /build/gcc3
