@@ -1,8 +1,9 @@
 //! Archives as streams of files: tar, plain or packed in any way that [`cairn_packed`] knows.
 //!
-//! A packed file that holds no tar is an archive with one file that has no name.
+//! A packed file that holds no tar is an archive with one file that has no name. A Debian
+//! package is an archive of its members.
 
-use std::io::{self, BufReader, Cursor, Read};
+use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use cairn_core::tar::{Accept, Kind, ReadError, Reader};
 use cairn_packed::Packing;
@@ -12,6 +13,9 @@ pub const HEAD: usize = 512;
 
 /// Where the sum of a tar header stands in it.
 const TAR_SUM: std::ops::Range<usize> = 148..156;
+
+/// How a Debian package begins: as an `ar` archive, with this first member.
+const DEB: &[u8] = b"!<arch>\ndebian-binary";
 
 /// Ceilings. What goes over one is an error, never a short result.
 #[derive(Clone, Copy, Debug)]
@@ -95,8 +99,11 @@ fn unpacked_entries(
     entry: OnEntry<'_>,
 ) -> Result<(), Error> {
     let head = head(source)?;
-    let is_tar = is_tar(&head);
+    let (is_tar, is_deb) = (is_tar(&head), head.starts_with(DEB));
     let mut whole = Cursor::new(head).chain(source);
+    if is_deb && !is_tar {
+        return deb_members(whole, limits, entry);
+    }
     if !is_tar {
         let one = Kind::File { size: 0 };
         return if packed { Ok(entry("", &one, &mut whole)?) } else { Err(Error::Unknown) };
@@ -113,6 +120,29 @@ fn unpacked_entries(
     Ok(())
 }
 
+/// After 8 bytes of magic, each member has 60 bytes of header and is padded to an even length.
+fn deb_members(source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Result<(), Error> {
+    let damaged = || io::Error::new(io::ErrorKind::InvalidData, "a damaged Debian package");
+    let mut source = BufReader::new(source);
+    source.read_exact(&mut [0; 8])?;
+    for _ in 0..=limits.files {
+        if source.fill_buf()?.is_empty() {
+            return Ok(());
+        }
+        let mut header = [0; 60];
+        source.read_exact(&mut header)?;
+        let name = String::from_utf8_lossy(&header[..16]);
+        let size: u64 = String::from_utf8_lossy(&header[48..58]).trim_end().parse().map_err(|_| damaged())?;
+        let mut padded = source.by_ref().take(size + size % 2);
+        entry(name.trim_end_matches([' ', '/']), &Kind::File { size }, &mut padded.by_ref().take(size))?;
+        io::copy(&mut padded, &mut io::sink())?;
+        if padded.limit() > 0 {
+            return Err(damaged().into());
+        }
+    }
+    Err(Error::TooLarge { limits })
+}
+
 /// Whether bytes begin like a tar archive: the sum of its first header is right. Old
 /// archives have no magic.
 pub fn is_tar(head: &[u8]) -> bool {
@@ -127,7 +157,7 @@ pub fn is_tar(head: &[u8]) -> bool {
 
 /// Whether bytes begin like something [`walk`] can look into.
 pub fn is_archive(head: &[u8]) -> bool {
-    is_tar(head) || Packing::of(head).is_some()
+    is_tar(head) || head.starts_with(DEB) || Packing::of(head).is_some()
 }
 
 /// The first [`HEAD`] bytes, fewer only at the end.

@@ -235,6 +235,21 @@ mod tests {
     }
 
     #[test]
+    fn a_program_in_a_debian_package_is_found_and_a_cut_package_is_an_error() {
+        let data = gzip(&tar(&[("usr/a.go", b"package a"), ("usr/a.syso", b"\x7fELF\0")]));
+        let mut deb = b"!<arch>\n".to_vec();
+        for (name, bytes) in [("debian-binary", &b"2.0\n"[..]), ("odd/", b"\0"), ("data.tar.gz", &data)] {
+            deb.extend(format!("{name:48}{:<10}`\n", bytes.len()).bytes());
+            deb.extend(bytes);
+            deb.resize(deb.len().next_multiple_of(2), b'\n');
+        }
+        assert_eq!(lines(&deb), ["data.tar.gz!a.syso a program (ELF) 5", "odd bytes of no known kind 1"]);
+        for length in [30, 70, deb.len() - 2] {
+            assert!(scan(&deb[..length], Limits::default()).is_err(), "{length} bytes");
+        }
+    }
+
+    #[test]
     fn nothing_hides_behind_the_first_part_of_a_packed_archive() {
         // Each half as a member of its own, as `cat a.gz b.gz` and parallel packers leave them.
         let whole = tar(&[("x/a", &[b'a'; 4000]), ("x/b", b"\x7fELF\0")]);
