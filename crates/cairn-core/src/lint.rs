@@ -22,8 +22,11 @@ pub use test::lint_test;
 
 use crate::containerfile::{Error, Instruction, Recipe, Span};
 use crate::image::Config;
+use crate::name::Name;
 use crate::plan::{self, Base, ImageRef, Plan};
 use crate::tree::{Package, Tree};
+use std::cell::RefCell;
+use std::collections::HashMap;
 
 /// Nobody reads more findings of one package.
 const MOST: usize = 1000;
@@ -51,13 +54,8 @@ impl Finding {
 /// Everything that could be better, in the order of the file. `tree` has the images that it begins with.
 pub fn lint(package: &Package, tree: &Tree) -> Vec<Finding> {
     let recipe = &package.recipe;
-    let scratch = |_: &ImageRef| Some(Config::scratch("amd64"));
-    let image = |image: &ImageRef| {
-        let ImageRef::Package(name) = image else { return scratch(image) };
-        let Some(base) = tree.packages.get(name) else { return scratch(image) };
-        let plan = plan::plan(&base.recipe, None, &base.args, &scratch).ok();
-        plan.and_then(|plan| Some(plan.stages.last()?.config.clone())).or_else(|| scratch(image))
-    };
+    let bases = Bases { tree, known: RefCell::default() };
+    let image = |image: &ImageRef| Some(bases.config(image));
     // What cannot be planned is an error long before anybody asks for habits.
     let Ok(plan) = plan::plan(recipe, None, &package.args, &image) else { return Vec::new() };
     let mut linter = Linter { package, recipe, plan, findings: Vec::new() };
@@ -77,6 +75,29 @@ pub fn lint(package: &Package, tree: &Tree) -> Vec<Finding> {
         linter.find(Span::default(), "more", format!("{more} more findings"), "fewer, then lint once more");
     }
     linter.findings
+}
+
+/// The settings that packages hand down through `FROM`, each worked out once.
+struct Bases<'a> {
+    tree: &'a Tree,
+    known: RefCell<HashMap<Name, Config>>,
+}
+
+impl Bases<'_> {
+    fn config(&self, image: &ImageRef) -> Config {
+        let scratch = Config::scratch("amd64");
+        let ImageRef::Package(name) = image else { return scratch };
+        let Some(base) = self.tree.packages.get(name) else { return scratch };
+        if let Some(config) = self.known.borrow().get(name) {
+            return config.clone();
+        }
+        // A circle of packages ends at this entry.
+        self.known.borrow_mut().insert(name.clone(), scratch.clone());
+        let plan = plan::plan(&base.recipe, None, &base.args, &|image| Some(self.config(image))).ok();
+        let config = plan.and_then(|plan| Some(plan.stages.last()?.config.clone())).unwrap_or(scratch);
+        self.known.borrow_mut().insert(name.clone(), config.clone());
+        config
+    }
 }
 
 /// A recipe while it is looked through.

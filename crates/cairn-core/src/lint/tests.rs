@@ -29,7 +29,9 @@ fn a_build_runs_as_the_user_of_the_image_that_it_begins_with() {
         "# zlib: x\nFROM core/bench AS build\nRUN make\nFROM scratch AS package\nCOPY --from=build /x /\n";
     let of_user = |user: &str| {
         let mut tree = Tree::default();
-        let bench = package(&format!("FROM scratch AS package\nUSER {user}\n"));
+        let first = package(&format!("FROM scratch AS package\nUSER {user}\n"));
+        tree.packages.insert("core/first".parse().expect("a name"), first);
+        let bench = package("FROM core/first AS package\n");
         tree.packages.insert("core/bench".parse().expect("a name"), bench);
         lint(&package(text), &tree).iter().any(|finding| finding.rule == "user")
     };
