@@ -9,6 +9,9 @@ use std::path::Path;
 /// Packages that are ready to run: a short name means one of them first.
 const READY: &str = "pallet";
 
+/// Lists of sources, named after their program: a short name means one of them last.
+const SOURCES: [&str; 2] = ["crates", "modules"];
+
 /// Finds the package of the tree; one that cannot be planned counts, too.
 pub fn find(tree: &Tree, text: &str) -> Result<Name> {
     let has = |name: &Name| tree.packages.contains_key(name) || tree.broken.contains_key(name);
@@ -23,7 +26,11 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
         return Ok(name);
     }
     let all = tree.packages.keys().chain(tree.broken.keys());
-    let same: Vec<&Name> = all.filter(|name| name.base() == text && !name.is_test()).collect();
+    let mut same: Vec<&Name> = all.filter(|name| name.base() == text && !name.is_test()).collect();
+    let is_program = |name: &&Name| !SOURCES.contains(&name.group());
+    if same.iter().any(is_program) {
+        same.retain(is_program);
+    }
     match same[..] {
         [name] => Ok(name.clone()),
         [] => Err(unknown(tree, text)),
@@ -85,6 +92,13 @@ mod tests {
         let tree = Tree::load(&folder.join("packages"));
         fs::remove_dir_all(&folder).expect("just written");
         tree.expect("the definitions are right")
+    }
+
+    #[test]
+    fn a_short_name_means_the_program_and_not_the_list_of_its_sources() {
+        let tree = tree(&["modules/age", "user/age", "crates/just"]);
+        assert_eq!(find(&tree, "age").expect("one program").as_str(), "user/age");
+        assert_eq!(find(&tree, "just").expect("one package").as_str(), "crates/just");
     }
 
     #[test]
