@@ -67,7 +67,7 @@ op ~ /^(COPY|ADD)$/ {
     else put(op " " (from ? "--from=" : "") (from ~ /\// ? "localhost/plain/" : "") from " " own $0)
 }
 op == "WORKDIR" { # engines disagree on its owner: an empty folder is copied there before
-    cwd = /^\// ? $1 : cwd "/" $1; own = user ? "--chown=" user " " : ""; put(add("folder") "empty/ " cwd "/")
+    cwd = /^\// ? $1 : cwd "/" $1; own = user ? "--chown=" user " " : ""; if (cwd != "/") put(add("folder") "empty/ " cwd "/")
 }
 op == "RUN" { sub(/--network=none +/, ""); if (!law[stage]++) put("ENV LC_ALL=C TZ=UTC SOURCE_DATE_EPOCH=0") }
 op !~ /^(FROM|COPY|ADD|)$/ { put(op " " $0); if (op !~ /^(ARG|ENV|LABEL)$/) refused = op }

@@ -5,9 +5,12 @@
 
 use std::fs::{self, Permissions};
 use std::io;
+use std::os::linux::net::SocketAddrExt;
 use std::os::unix::fs::PermissionsExt;
+use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
@@ -66,6 +69,22 @@ impl Foreign {
     }
 }
 
+/// Waits until no other build on this machine uses the Docker daemon: builds there would replace and
+/// remove each other's tags. The lock is an abstract socket, which all users and stores share and
+/// which ends with its process.
+fn wait_for_daemon() -> io::Result<UnixDatagram> {
+    let daemon = Digest::of(std::env::var_os("DOCKER_HOST").unwrap_or_default().as_encoded_bytes());
+    let name = SocketAddr::from_abstract_name(format!("cairn-docker-{}", daemon.hex()))?;
+    loop {
+        match UnixDatagram::bind_addr(&name) {
+            Err(error) if error.kind() == io::ErrorKind::AddrInUse => {
+                std::thread::sleep(Duration::from_millis(200));
+            }
+            result => return result,
+        }
+    }
+}
+
 /// A folder laid out as `plain/build` wants it, with one package.
 pub struct Script(PathBuf);
 
@@ -114,6 +133,8 @@ impl Script {
     /// Builds; gives the engine's archive. What it prints goes to `log`.
     pub fn run(&self, engine: Foreign, log: &Path) -> Result<PathBuf, ForeignError> {
         let fail = |problem: String| ForeignError { problem, missing: engine.version().is_none() };
+        let turn = (engine == Foreign::Docker).then(wait_for_daemon);
+        let _turn = turn.transpose().map_err(|e| fail(e.to_string()))?;
         let file = fs::File::options().append(true).open(log).map_err(|e| fail(e.to_string()))?;
         let mut command = Command::new(self.0.join("plain/build"));
         command.arg("out/the-package.tgz").env("ENGINE", engine.name()).env("ONLY", "tar");

@@ -270,7 +270,8 @@ fn layers(
         let file = File::options().read(true).write(true).create_new(true).open(&scratch)?;
         fs::remove_file(scratch)?;
         let writer = BufWriter::with_capacity(1 << 20, order.store.blob_writer()?);
-        let mut writer = normal::normalise(from, file, writer, own_mode(step))?;
+        let is_there = |entry: &Entry| seen.get(&entry.path).is_some_and(|(old, _)| old == entry);
+        let mut writer = normal::normalise(from, file, writer, own_mode(step), is_there)?;
         writer.flush()?;
         let writer = writer.into_inner().map_err(io::IntoInnerError::into_error)?;
         let (digest, size) = writer.commit(None)?;
@@ -313,6 +314,9 @@ fn strange(
         let name = entry.path.rsplit(|byte| *byte == b'/').next().unwrap_or_default();
         if entry.kind == (Kind::File { size: 0 }) && entry.mode == 0o755 && LEFT.contains(&name) {
             strange = Some("what is in /etc after a RUN");
+        }
+        if matches!(entry.kind, Kind::Whiteout | Kind::Opaque) {
+            seen.retain(|path, _| !normal::is_within(path, &entry.path));
         }
         seen.insert(entry.path, now);
     }

@@ -40,18 +40,21 @@ struct Content {
 }
 
 /// Reads a layer from `from` and writes it canonically to `to`. `scratch` is an empty,
-/// unnamed file. `mode` is what everything copied to a place gets.
+/// unnamed file. `mode` is what everything copied to a place gets. `below` says whether the
+/// layers below have an entry as it is.
 pub fn normalise<W: Write>(
     from: impl Read,
     mut scratch: File,
     to: W,
     mode: Option<(&str, u32)>,
+    below: impl Fn(&Entry) -> bool,
 ) -> Result<W, NormalError> {
     let mut nodes = collect(from, &mut scratch)?;
     if let Some((dest, mode)) = mode {
         set_mode(&mut nodes, dest.trim_matches('/').as_bytes(), mode);
     }
     nodes.sort_by(|a, b| order(&a.entry.path, &b.entry.path));
+    let mut nodes = without_unchanged_dirs(nodes, below);
     relink(&mut nodes);
     let mut writer = Writer::new(to);
     for node in &nodes {
@@ -111,6 +114,26 @@ fn set_mode(nodes: &mut [Node], dest: &[u8], mode: u32) {
             entry.mode = mode;
         }
     }
+}
+
+/// Older engines list every directory that a COPY touched. BuildKit lists one only if it changed, or
+/// something in it did. `nodes` are sorted, so a directory's contents follow it.
+fn without_unchanged_dirs(nodes: Vec<Node>, below: impl Fn(&Entry) -> bool) -> Vec<Node> {
+    let mut kept: Vec<Node> = Vec::new();
+    for node in nodes.into_iter().rev() {
+        let Entry { path, kind, .. } = &node.entry;
+        let has_contents = kept.last().is_some_and(|next| is_within(&next.entry.path, path));
+        if *kind != Kind::Dir || has_contents || !below(&node.entry) {
+            kept.push(node);
+        }
+    }
+    kept.reverse();
+    kept
+}
+
+/// Whether `path` is `dir` or lies below it.
+pub fn is_within(path: &[u8], dir: &[u8]) -> bool {
+    path.strip_prefix(dir).is_some_and(|rest| rest.is_empty() || rest.starts_with(b"/"))
 }
 
 /// Of the paths that share their bytes, the first becomes the file, the others links.

@@ -217,6 +217,9 @@ pub struct Gc {
     /// Keep whatever was used in the last DAYS days
     #[arg(long, value_name = "DAYS")]
     pub keep_days: Option<u32>,
+    /// Treat every package tree that is not there as deleted, even if its disk may be unmounted
+    #[arg(long)]
+    pub forget_missing: bool,
 }
 
 #[derive(Debug, Args)]

@@ -73,7 +73,7 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
                 Ok(()) => continue,
                 Err(failure) => output.note(&format!("{shown} cannot be read: {}", failure.what)),
             }
-        } else if root.parent().is_some_and(Path::exists) {
+        } else if args.forget_missing || root.parent().is_some_and(Path::exists) {
             trees.remove(&root);
             if !args.dry_run {
                 store.unregister(&root);
@@ -81,6 +81,7 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
             continue;
         } else {
             output.note(&format!("{shown} is not there: is its disk mounted?"));
+            output.note("If it is gone for good: cairn gc --forget-missing");
         }
         output.note(&format!("So everything that was used in the last {ABSENT_DAYS} days is kept"));
         days = days.max(Some(ABSENT_DAYS));

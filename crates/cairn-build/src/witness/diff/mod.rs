@@ -8,7 +8,7 @@
 //! ```
 //!
 //! The files compared are those a container would see: of several layers, the topmost
-//! that has a path counts.
+//! that has a path counts. If these are all the same, the layers that differ are named.
 
 mod cause;
 mod part;
@@ -56,7 +56,7 @@ pub struct Side<'a> {
 /// One thing in which two images differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Where; `image config` for what is no file.
+    /// Where; `image config` or `layer 2` for what is no file.
     pub path: String,
     /// In what.
     pub change: Change,
@@ -136,6 +136,13 @@ pub fn images(first: Side<'_>, second: Side<'_>, known: &Known) -> Result<Vec<Di
     }
     for path in b.keys().filter(|path| !a.contains_key(*path)) {
         found.push(Difference { path: lossy(path), change: Change::OnlySecond });
+    }
+    if found.is_empty() {
+        let pairs = (1..).zip(first.image.layers.iter().zip(&second.image.layers));
+        found.extend(pairs.filter(|(_, (a, b))| a.digest != b.digest).map(|(number, (a, b))| Difference {
+            path: format!("layer {number}"),
+            change: Change::Large { first: a.digest, second: b.digest },
+        }));
     }
     Ok(found)
 }
