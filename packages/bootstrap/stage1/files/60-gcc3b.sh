@@ -4,7 +4,11 @@ set -e
 . /build/files/gcc3-common.sh
 (cd gcc3 && patch -p1 < /build/patches/0010-gcc3-members-by-name.patch)
 
-configure_and_build /build/gcc3/objb /opt/gcc3 c,c++ /opt/gcc3a/bin/gcc -O1
+# This compiler works for eight minutes, so it gets the fast malloc, too. Of the libraries
+# that its programs are linked with, LIBICONV is one that musl does not need.
+/opt/gcc3a/bin/gcc -O2 -c files/malloc.c -o gcc3/malloc.o
+(export MAKEFLAGS=LIBICONV=/build/gcc3/malloc.o
+	configure_and_build /build/gcc3/objb /opt/gcc3 c,c++ /opt/gcc3a/bin/gcc '-O1 -funit-at-a-time -fomit-frame-pointer -march=i686')
 
 # ALL_GCC_C is emptied because it would want `all` of gcc again, with the manuals.
 cd /build/gcc3/objb

@@ -12,11 +12,14 @@ tar xOf gcc10.tar.xz gcc-10-10.2.0/gcc-10.2.0-dfsg.tar.xz |
 (cd gcc10 && patch -p1 < /build/patches/0008-gcc10-threads-without-weak-names.patch)
 
 # g++ 3.4.6 spends more than five minutes on i386-common.c from -O1 on.
+# Without -funit-at-a-time it inlines no template, and stage 2 waits for a slow compiler. It
+# miscompiles `f()->size += n` if it inlines a pure f, so it is not told which functions are pure.
 mkdir -p /build/bin
 cat > /build/bin/g++ <<'END'
 #!/bin/sh
 case "$*" in
 */i386-common.c*) set -- "$@" -O0 -fno-inline ;;
+*) set -- "$@" -funit-at-a-time --param max-inline-insns-single=200 -DATTRIBUTE_PURE= -fomit-frame-pointer -march=i686 ;;
 esac
 exec /opt/gcc3/bin/g++ "$@"
 END
