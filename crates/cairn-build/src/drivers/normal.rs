@@ -41,7 +41,7 @@ struct Content {
 
 /// Reads a layer from `from` and writes it canonically to `to`. `scratch` is an empty,
 /// unnamed file. `mode` is what everything copied to a place gets. `below` says whether the
-/// layers below have an entry as it is.
+/// layers below already have an identical entry.
 pub fn normalise<W: Write>(
     from: impl Read,
     mut scratch: File,
@@ -105,11 +105,8 @@ fn collect(from: impl Read, scratch: &mut File) -> Result<Vec<Node>, NormalError
 /// `COPY --chmod`: for all at or below `dest`, but not for a folder that is `dest`, nor for those above it.
 fn set_mode(nodes: &mut [Node], dest: &[u8], mode: u32) {
     for Node { entry, .. } in nodes {
-        let below = match entry.path.strip_prefix(dest) {
-            Some(rest) => dest.is_empty() || rest.starts_with(b"/"),
-            None => false,
-        };
-        let copied = below || (entry.path == dest && entry.kind != Kind::Dir);
+        let within = dest.is_empty() || is_within(&entry.path, dest);
+        let copied = within && (entry.path != dest || entry.kind != Kind::Dir);
         if copied && !matches!(entry.kind, Kind::Symlink { .. }) {
             entry.mode = mode;
         }

@@ -80,8 +80,8 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
             }
             continue;
         } else {
-            output.note(&format!("{shown} is not there: is its disk mounted?"));
-            output.note("If it is gone for good: cairn gc --forget-missing");
+            output
+                .note(&format!("{shown} is not there: is its disk mounted? (If deleted: --forget-missing)"));
         }
         output.note(&format!("So everything that was used in the last {ABSENT_DAYS} days is kept"));
         days = days.max(Some(ABSENT_DAYS));

@@ -56,7 +56,7 @@ pub struct Side<'a> {
 /// One thing in which two images differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Where; `image config` or `layer 2` for what is no file.
+    /// The file's path, or a label such as `image config` or `layer 2` if it is not a file.
     pub path: String,
     /// In what.
     pub change: Change,
