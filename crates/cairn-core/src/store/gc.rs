@@ -56,8 +56,9 @@ impl Store {
             roots.extend(used_since(&self.home.join("steps"), since)?);
         }
         let reachable = reachable(&self.home, &roots);
-        let mut sweep = Sweep { since: kept.since, rehearsal, freed: Freed::default() };
-        for dir in ["blobs/sha256", "sources/sha256", "steps", "trees"] {
+        let mut sweep = Sweep { store: &self, since: kept.since, rehearsal, freed: Freed::default() };
+        // Records go before what they name, in case this is interrupted.
+        for dir in ["steps", "trees", "blobs/sha256", "sources/sha256"] {
             sweep.dir(&self.home.join(dir), |name| is_kept(name, &reachable))?;
         }
         sweep.dir(&self.home.join("logs"), |name| kept.logs.contains(name))?;
@@ -138,17 +139,20 @@ fn mentioned(text: &[u8], out: &mut Vec<Digest>) {
     }
 }
 
-struct Sweep {
+struct Sweep<'a> {
+    store: &'a Store,
     since: Option<SystemTime>,
     rehearsal: bool,
     freed: Freed,
 }
 
-impl Sweep {
+impl Sweep<'_> {
     /// Removes every entry of `dir` that `keep` does not name.
     fn dir(&mut self, dir: &Path, keep: impl Fn(&str) -> bool) -> Result<()> {
-        for entry in fs::read_dir(dir).map_err(at("list", dir))? {
-            let entry = entry.map_err(at("list", dir))?;
+        let mut entries: Vec<_> = fs::read_dir(dir).and_then(Iterator::collect).map_err(at("list", dir))?;
+        // In this order a tree goes before the list of its owners.
+        entries.sort_by_cached_key(fs::DirEntry::file_name);
+        for entry in entries {
             let path = entry.path();
             if entry.file_name().to_str().is_some_and(&keep) || self.is_new(&path) {
                 continue;
@@ -156,7 +160,7 @@ impl Sweep {
             self.freed.items += 1;
             self.freed.bytes += size(&path);
             if !self.rehearsal {
-                tree::remove(&path)?;
+                self.store.remove_whole(&path)?;
             }
         }
         Ok(())

@@ -222,6 +222,25 @@ fn gc_keeps_what_the_roots_lead_to() {
 }
 
 #[test]
+fn a_killed_gc_would_leave_no_half_tree_for_a_build_to_use() {
+    let home = Home::new("gc-half");
+    let (store, id) = (home.open(), Digest::of(b"unused"));
+    put_tree(&store, &id, "gone");
+    let tree = store.tree_path(&id);
+    for name in 0..3000 {
+        fs::write(tree.join(name.to_string()), b"").expect("writable");
+    }
+    let count = || fs::read_dir(&tree).map_or(0, Iterator::count);
+    let whole = count();
+    let collector = std::thread::spawn(move || store.gc(&[]));
+    while !collector.is_finished() {
+        assert!(count() == whole || !tree.exists(), "a part of the tree has the name of the whole");
+    }
+    collector.join().expect("it does not panic").expect("nobody else uses it");
+    assert!(!tree.exists());
+}
+
+#[test]
 fn gc_waits_for_whoever_uses_the_store() {
     let home = Home::new("gc-waits");
     let user = home.open();

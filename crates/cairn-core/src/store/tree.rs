@@ -111,9 +111,16 @@ impl Store {
         }
     }
 
+    /// Removes `path`. It loses its name first, so that a kill leaves no part of a tree for a build to find.
+    pub(super) fn remove_whole(&self, path: &Path) -> Result<()> {
+        let aside = self.temporary();
+        // A full disk can refuse the new name, and that is when people clean up.
+        remove(if fs::rename(path, &aside).is_ok() { &aside } else { path })
+    }
+
     /// Removes the tree `id` and what is kept beside it.
     pub(super) fn remove_tree(&self, id: &Digest) -> Result<()> {
-        remove(&self.tree_path(id))?;
+        self.remove_whole(&self.tree_path(id))?;
         for path in [self.sidecar(id), sum::path(&self.home, id)] {
             match fs::remove_file(&path) {
                 Err(error) if error.kind() == io::ErrorKind::NotFound => {}
