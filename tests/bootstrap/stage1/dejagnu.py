@@ -29,7 +29,7 @@ class Target:
 BOTH = set(
     "alloca c99_runtime cxa_atexit double64 double64plus exceptions fileio fstack_protector gas indirect_jumps int32 int32plus"
     " label_values longlong64 mmap named_sections native nonlocal_goto pthread ptr32plus return_address signal size20plus"
-    " size32plus static stdint_types store_merge trampolines untyped_assembly wchar".split()
+    " size32plus static stdint_types store_merge trampolines untyped_assembly wchar exceptions_enabled hostedlib".split()
 )
 NEITHER = set(
     "arm32 arm_eabi bmi2 cet dfp fopenmp freestanding gld hard_float newlib_nano_io noinit powerpc_altivec_ok powerpc_spe"
