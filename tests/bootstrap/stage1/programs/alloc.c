@@ -43,6 +43,9 @@ static void *churn(void *arg)
 	return 0;
 }
 
+/* gcc drops an allocation whose result is only compared with null. */
+static void *volatile kept;
+
 int main(void)
 {
 	pthread_t t[THREADS];
@@ -63,7 +66,7 @@ int main(void)
 	p = calloc(50, 100);
 	CHECK(p && holds(p, 5000, 0));
 	free(p);
-	CHECK(!calloc(huge, 2) && !malloc(SIZE_MAX - 100));
+	CHECK(!(kept = calloc(huge, 2)) && !(kept = malloc(SIZE_MAX - 100)));
 	for (align = sizeof(void *); align <= 65536; align *= 2) {
 		CHECK(!posix_memalign(&p, align, 100) && (uintptr_t)p % align == 0);
 		memset(p, 1, 100);
