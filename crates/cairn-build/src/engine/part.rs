@@ -4,12 +4,10 @@
 //! A long chain of stages (a bootstrap) is proven link by link this way. There is no
 //! image, so nothing is compared with `digests/` but the packages that it needs.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Instant;
 
 use cairn_core::digest::Digest;
-use cairn_core::graph;
 use cairn_core::plan::Plan;
 use cairn_core::tree::Name;
 
@@ -116,18 +114,13 @@ impl Engine {
 
     /// The packages that `name` needs, all of which must have been built.
     fn finished_needs(&self, name: &Name) -> Result<Vec<Arc<Built>>, Error> {
-        let mut finished: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
-        for node in graph::order(&self.tree, std::slice::from_ref(name))? {
-            let needs: Vec<_> = node.needs.iter().map(|need| finished[need].clone()).collect();
-            if node.name == *name {
-                return Ok(needs);
-            }
-            let Some(built) = self.package(&node.name, needs).finished()? else {
-                return Err(Error::NotBuilt { package: name.clone(), need: node.name });
-            };
-            finished.insert(node.name, Arc::new(built));
+        let needs = self.needs_of(name)?;
+        let finished = self.finished_all(&needs)?;
+        let (below, _) = self.tasks(&needs)?;
+        if let Some(need) = below.into_iter().find(|need| !finished.contains_key(need)) {
+            return Err(Error::NotBuilt { package: name.clone(), need });
         }
-        Ok(Vec::new())
+        Ok(needs.iter().map(|need| finished[need].clone()).collect())
     }
 
     /// Fails if `name` has no stage of that name or number.

@@ -65,11 +65,15 @@ impl Engine {
         !(self.options.no_cache || self.options.retest && name.is_test())
     }
 
+    /// The packages that the definition of `name` names.
+    pub(super) fn needs_of(&self, name: &Name) -> Result<Vec<Name>, Error> {
+        let order = graph::order(&self.tree, std::slice::from_ref(name))?;
+        Ok(order.into_iter().find(|node| node.name == *name).map(|node| node.needs).unwrap_or_default())
+    }
+
     /// Builds what `name` needs, but not itself.
     pub(super) fn build_needs(&self, name: &Name) -> Result<Vec<Arc<Built>>, Error> {
-        let order = graph::order(&self.tree, std::slice::from_ref(name))?;
-        let needs = order.into_iter().find(|node| node.name == *name).map(|node| node.needs);
-        let needs = needs.unwrap_or_default();
+        let needs = self.needs_of(name)?;
         let built = self.build(&needs)?;
         Ok(built.into_iter().filter(|built| needs.contains(&built.record.name)).collect())
     }

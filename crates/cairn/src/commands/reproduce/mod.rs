@@ -11,12 +11,13 @@ mod witness;
 
 use crate::args::{EngineName, Global, Reproduce, SameName, With};
 use crate::commands::diff;
-use crate::error::{Failure, Kind, Result};
+use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, print_json, visible};
 use crate::session;
 use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::{ReproduceError, Reproduced, Same, Witness};
 use cairn_build::{Built, Engine, Error};
+use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use elsewhere::Elsewhere;
@@ -36,7 +37,9 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     if targets.is_empty() {
         return differs.map_or(Ok(()), Err);
     }
-    let needed: Vec<Name> = built.iter().map(|built| built.record.name.clone()).collect();
+    // Not only what was built: a pulled image is known by all the definitions below it.
+    let order = graph::order(&engine.tree, &targets).map_err(doing("order the packages"))?;
+    let needed: Vec<Name> = order.into_iter().map(|node| node.name).collect();
     let mut names: Vec<String> = Vec::new();
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
