@@ -131,6 +131,7 @@ fn fetcher(project: &Project) -> Result<Fetcher> {
     let mirrors = mirrors(&mirrors_text(project)?)?;
     let set = |variable: &str| std::env::var(variable).ok().filter(|value| !value.is_empty());
     let mut fetcher = Fetcher::new(folders, mirrors, set(DEBIAN_MIRROR));
+    fetcher.tree.clone_from(&project.root);
     fetcher.registries = Registry::ALL
         .into_iter()
         .filter_map(|registry| Some((registry, set(registry.argument())?)))

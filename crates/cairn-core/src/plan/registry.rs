@@ -4,6 +4,7 @@
 //! ${CRATES_MIRROR}/serde/serde-1.0.228.crate                  Rust: NAME/NAME-VERSION.crate
 //! ${NPM_MIRROR}/semver/-/semver-7.7.3.tgz                     JavaScript: NAME/-/FILE, @SCOPE/NAME/-/FILE
 //! ${PYPI_MIRROR}/source/f/flit_core/flit_core-3.12.0.tar.gz   Python: KIND/INITIAL/NAME/FILE
+//! ${TREE_MIRROR}/COMMIT.tar                                   a commit of the tree's own repository
 //! ```
 //!
 //! A stock engine gets the base of such addresses as a build argument; ours asks the registry's client. The
@@ -21,12 +22,14 @@ pub enum Registry {
     Npm,
     /// Python's packages.
     Pypi,
+    /// The commits of the tree's own repository.
+    Tree,
 }
 
 /// What a path in a registry names.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry<'a> {
-    /// The package.
+    /// The package, or the commit.
     pub name: &'a str,
     /// Empty for Python, whose file names are ambiguous.
     pub version: &'a str,
@@ -36,7 +39,7 @@ pub struct Entry<'a> {
 
 impl Registry {
     /// All of them.
-    pub const ALL: [Registry; 3] = [Self::Crates, Self::Npm, Self::Pypi];
+    pub const ALL: [Registry; 4] = [Self::Crates, Self::Npm, Self::Pypi, Self::Tree];
 
     /// The build argument for the base of its addresses.
     pub fn argument(self) -> &'static str {
@@ -49,6 +52,7 @@ impl Registry {
             Self::Crates => "${CRATES_MIRROR}",
             Self::Npm => "${NPM_MIRROR}",
             Self::Pypi => "${PYPI_MIRROR}",
+            Self::Tree => "${TREE_MIRROR}",
         }
     }
 
@@ -70,7 +74,7 @@ impl Registry {
                 && !part.is_empty()
                 && part.bytes().all(|c| c.is_ascii_alphanumeric() || b"+-._~@".contains(&c))
         };
-        let (folder, file) = path.rsplit_once('/').unwrap_or_default();
+        let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
         let name = folder.strip_suffix("/-").unwrap_or(folder);
         let entry = match self {
             Self::Crates => versioned(name, name, file, ".crate").filter(|_| name == folder && good(name)),
@@ -88,11 +92,16 @@ impl Registry {
                 }
                 _ => None,
             },
+            Self::Tree => path
+                .strip_suffix(".tar")
+                .filter(|commit| commit.len() == 40 && commit.bytes().all(|c| c.is_ascii_hexdigit()))
+                .map(|name| Entry { name, version: "", file }),
         };
         entry.filter(|_| good(file)).ok_or(match self {
             Self::Crates => "${CRATES_MIRROR}/NAME/NAME-VERSION.crate",
             Self::Npm => "${NPM_MIRROR}/NAME/-/NAME-VERSION.tgz",
             Self::Pypi => "${PYPI_MIRROR}/source/INITIAL/NAME/FILE",
+            Self::Tree => "${TREE_MIRROR}/COMMIT.tar, with all 40 digits",
         })
     }
 }
@@ -137,6 +146,8 @@ mod tests {
             (Registry::Npm, "../x/-/x-1.0.0.tgz"),
             (Registry::Pypi, "source/x/flit/flit-1.tar.gz"),
             (Registry::Pypi, "source/f/flit/../flit-1.tar.gz"),
+            (Registry::Tree, "HEAD.tar"),
+            (Registry::Tree, "--output=0123456789012345678901234567890.tar"),
         ] {
             assert!(registry.entry(path).is_err(), "{path}");
         }

@@ -24,6 +24,8 @@ pub(super) enum Found {
     File(PathBuf),
     /// It can be downloaded.
     Address(String),
+    /// It is in the tree's history.
+    Commit(String),
 }
 
 /// Asks the registry's client for the file at `path`.
@@ -47,6 +49,7 @@ pub(super) fn find(registry: Registry, path: &str) -> Result<Found, AttemptError
             )?;
             address(&said, entry.file)
         }
+        Registry::Tree => Ok(Found::Commit(entry.name.to_owned())),
         Registry::Pypi => {
             let asked = ["index", "versions", entry.name, "-vv", "--pre", "--disable-pip-version-check"];
             let program = if is_program("pip3") { "pip3" } else { "pip" };

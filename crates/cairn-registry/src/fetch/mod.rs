@@ -19,6 +19,7 @@
 mod clients;
 pub mod debian;
 mod error;
+mod history;
 mod http;
 mod later;
 pub mod mirrors;
@@ -63,6 +64,8 @@ pub struct Fetcher {
     pub debian_mirror: Option<String>,
     /// Base URLs for other registries; without one their client is asked.
     pub registries: BTreeMap<Registry, String>,
+    /// The package tree, whose history has the sources below `${TREE_MIRROR}`.
+    pub tree: PathBuf,
     /// Made for the first download, since a build with nothing to fetch has no time for it.
     http: OnceLock<http::Client>,
 }
@@ -186,6 +189,7 @@ impl Fetcher {
         }
         match clients::find(registry, path)? {
             Found::File(file) => Ok(copy_file(&file, part)?),
+            Found::Commit(commit) => history::archive(&self.tree, &commit, part),
             Found::Address(url) => self.http().download(&url, Named::ByUser, part, progress),
         }
     }
@@ -268,6 +272,7 @@ pub fn unhashed(location: &str, into: &Path) -> Result<(), AttemptError> {
     };
     match found {
         Found::File(file) => Ok(copy_file(&file, into)?),
+        Found::Commit(_) => Err(AttemptError::UnknownScheme),
         Found::Address(url) => client.download(&url, Named::ByUser, into, &mut |_| {}),
     }
 }

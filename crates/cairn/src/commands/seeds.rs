@@ -2,8 +2,8 @@
 //!
 //! Opaque is what a person cannot read: a file of a definition that is no UTF-8 text or
 //! has control characters, every image from outside the tree, and what a package's file
-//! `opaque` calls installed. Everything else that enters a build is text in this tree or in
-//! a source archive with a stated hash.
+//! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
+//! tree or in a source archive with a stated hash.
 
 use crate::args::{Global, Name};
 use crate::error::{Result, doing};
@@ -25,6 +25,9 @@ const SEED: &str = "f9da99bcfe554fcd609eaeb8ccb7b60dbed2ab6cd494049f1a9173a49545
 /// How a line of `opaque` begins its reason if the file gets into the image.
 const INSTALLED: &str = "installed:";
 
+/// How it begins if the file is a starting compiler, which compiles a compiler and is then thrown away.
+const COMPILER: &str = "compiler:";
+
 /// One opaque thing.
 struct Opaque {
     place: String,
@@ -33,6 +36,8 @@ struct Opaque {
     digest: Option<Digest>,
     /// What it is, if somebody wrote that down.
     what: String,
+    /// Whether it is a starting compiler.
+    compiler: bool,
 }
 
 impl Opaque {
@@ -110,13 +115,19 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
         if !is_text(&bytes) {
             let place = format!("packages/{}/{}", package.name, file.path);
             let (bytes, digest) = (Some(bytes.len() as u64), Some(digest));
-            found.push(Opaque { place, bytes, digest, what: String::new() });
+            found.push(Opaque { place, bytes, digest, what: String::new(), compiler: false });
         }
     }
     for image in package.foreign_images() {
         if let ImageRef::Digest { name, digest } = image {
             let what = "an image from outside the tree".to_owned();
-            found.push(Opaque { place: name.clone(), bytes: None, digest: Some(*digest), what });
+            found.push(Opaque {
+                place: name.clone(),
+                bytes: None,
+                digest: Some(*digest),
+                what,
+                compiler: false,
+            });
         }
     }
     found.extend(installed(package)?);
@@ -129,7 +140,7 @@ pub(super) fn is_text(bytes: &[u8]) -> bool {
         .is_ok_and(|t| !t.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t' | '\r')))
 }
 
-/// The opaque files of a package's sources that get into its image.
+/// The opaque files of a package's sources that get into its image, and its starting compilers.
 fn installed(package: &Package) -> Result<Vec<Opaque>> {
     // It may be a link to the list of another package.
     let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
@@ -138,9 +149,10 @@ fn installed(package: &Package) -> Result<Vec<Opaque>> {
     let text = text.unwrap_or_default();
     let line = |line: &str| {
         let (pattern, reason) = line.trim().split_once(char::is_whitespace)?;
-        let what = reason.trim().strip_prefix(INSTALLED)?.trim().to_owned();
+        let compiler = reason.trim().strip_prefix(COMPILER);
+        let what = compiler.or(reason.trim().strip_prefix(INSTALLED))?.trim().to_owned();
         let place = format!("{}, in its sources: {pattern}", package.name);
-        Some(Opaque { place, bytes: None, digest: None, what })
+        Some(Opaque { place, bytes: None, digest: None, what, compiler: compiler.is_some() })
     };
     Ok(text.lines().filter(|line| !line.starts_with('#')).filter_map(line).collect())
 }
@@ -160,12 +172,18 @@ fn show(opaque: &Opaque, output: Output) {
     println!("{}", opaque.line());
 }
 
-/// The answer in one sentence.
+/// The answer in short.
 fn sum(found: &[Opaque]) -> String {
     let seeds = found.iter().filter(|opaque| opaque.is_seed()).count();
-    let others = found.len() - seeds;
+    let compilers = found.iter().filter(|opaque| opaque.compiler).count();
+    let others = found.len() - seeds - compilers;
     let verb = if others == 1 { "reaches" } else { "reach" };
     match (seeds, others) {
+        _ if compilers > 0 => format!(
+            "Not built from the seed alone: it rests on {} that nobody can read. {} {verb} the image.",
+            count(compilers, "starting compiler"),
+            count(others, "other unreadable file")
+        ),
         (0, 0) => "Built from text alone.".to_owned(),
         (0, _) => {
             format!("Not built from cairn's seed: {} {verb} the image.", count(others, "unreadable file"))
@@ -191,6 +209,7 @@ mod tests {
             bytes: Some(167),
             digest: Digest::from_hex(digest).ok(),
             what: String::new(),
+            compiler: false,
         };
         let (seed, other) = (|| opaque(SEED), || opaque(&SEED.replace('f', "e")));
         assert_eq!(sum(&[]), "Built from text alone.");
