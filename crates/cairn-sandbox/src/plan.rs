@@ -22,6 +22,8 @@ const LAWS: [(&str, &str); 3] = [("LC_ALL", "C"), ("TZ", "UTC"), ("SOURCE_DATE_E
 /// overlayfs takes 500; the lowest is ours.
 const MOST_LAYERS: usize = 490;
 const STACK: usize = 64 * 1024;
+/// A flag of personality(2) that the libc crate lacks for musl.
+const UNAME26: u32 = 0x0002_0000;
 
 /// All that init and the command need.
 #[derive(Debug)]
@@ -291,7 +293,7 @@ fn persona(request: &Request) -> u32 {
         persona |= libc::ADDR_NO_RANDOMIZE as u32;
     }
     if request.conditions.old_kernel_name {
-        persona |= libc::UNAME26 as u32;
+        persona |= UNAME26;
     }
     persona
 }
