@@ -8,10 +8,11 @@ use crate::session;
 use cairn_core::layout;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, IsTerminal, Write};
+use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
-    let to_pipe = args.file == Path::new("-");
+    let to_pipe = args.file == Path::new("-") || links_to_stdout(&args.file);
     if to_pipe && (output.json || io::stdout().is_terminal()) {
         return Err(Failure::usage("the image needs standard output for itself")
             .hint(format!("cairn export {} - | docker load", args.name)));
@@ -32,12 +33,24 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
         output.note(&format!("{} {reference}", built.record.image));
         return Ok(());
     }
-    let bytes = replace(&args.file, |out| {
-        layout::export(&engine.store, &image, out).map_err(doing(format!("write {}", args.file.display())))
-    })?;
-    output.note(&format!("{}: {}, {}", args.file.display(), reference, size(bytes)));
+    let writing = format!("write {}", args.file.display());
+    let write = |out: &mut dyn Write| layout::export(&engine.store, &image, out).map_err(doing(&writing));
+    // A device or a named pipe takes the bytes, and must not be replaced.
+    if fs::metadata(&args.file).is_ok_and(|found| !found.is_file() && !found.is_dir()) {
+        let stream = File::options().write(true).open(&args.file).map_err(doing(&writing))?;
+        write(&mut BufWriter::with_capacity(1 << 20, stream))?;
+    } else {
+        let bytes = replace(&args.file, write)?;
+        output.note(&format!("{}: {}, {}", args.file.display(), reference, size(bytes)));
+    }
     println!("{} {}", built.record.image, args.file.display());
     Ok(())
+}
+
+/// Whether this is a link such as /dev/stdout.
+fn links_to_stdout(file: &Path) -> bool {
+    let identity = |path: &Path| fs::metadata(path).ok().map(|found| (found.dev(), found.ino()));
+    file.is_symlink() && identity(file).is_some_and(|one| Some(one) == identity(Path::new("/proc/self/fd/1")))
 }
 
 /// Writes a file beside its final place and renames it when it is whole.
