@@ -10,6 +10,7 @@ default:
 
 variables:
   CAIRN_HOME: /var/lib/cairn
+  GIT_DEPTH: 0 # user/cairn is built from an earlier commit
 
 reproduce:
   timeout: 6h
