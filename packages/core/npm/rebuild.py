@@ -23,7 +23,7 @@ def compiled(script: Path) -> str:
     (source,) = json.loads((script.parent / link[1]).read_text())["sourcesContent"]
     command = ["esbuild", "--loader=ts", "--platform=node", "--format=" + ("esm" if is_module(script) else "cjs")]
     strict = '--tsconfig-raw={"compilerOptions": {"alwaysStrict": true}}'
-    return subprocess.run([*command, strict], input=source, stdout=subprocess.PIPE, text=True, check=True).stdout
+    return subprocess.check_output([*command, strict], input=str(source), text=True)
 
 
 def version(folder: Path) -> list[int]:
