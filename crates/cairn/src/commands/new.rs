@@ -53,7 +53,9 @@ pub fn run(global: &Global, args: &New, output: Output) -> Result<()> {
         write(&dir, RECIPE, &list.recipe)?;
         write(&dir, TEST, &list.test)?;
         println!("packages/{name}/{RECIPE}\npackages/{name}/{TEST}");
-        let next = format!("COPY --from={name} . /home/user/ in the package that is made of them");
+        // Only their owner can read downloaded files.
+        let copy = format!("COPY --from={name} --chown=1000:1000 {0} {0}", list.folder);
+        let next = format!("{copy} in the package that is made of them");
         output.note(&format!("{}: {} files\nNext: {next}", args.source, list.count));
         return Ok(());
     }

@@ -30,6 +30,8 @@ pub struct List {
     pub recipe: String,
     pub test: String,
     pub count: usize,
+    /// The folder of the image that has them all.
+    pub folder: &'static str,
 }
 
 /// Whether this is a lock file, and no archive.
@@ -57,7 +59,8 @@ pub fn list(name: &Name, file: &Path, store: &Store, told: &mut dyn FnMut(&str))
         sources.insert(locked.location.clone(), (url, digest));
     }
     let kind = file.file_name().unwrap_or_default().to_string_lossy();
-    Ok(List { recipe: recipe(name, &kind, &lock, &sources), test: test(name), count: sources.len() })
+    let folder = sources.values().next().map_or("/", |(url, _)| top_folder(url));
+    Ok(List { recipe: recipe(name, &kind, &lock, &sources), test: test(name), count: sources.len(), folder })
 }
 
 /// The SHA-256 of a file that the registry has, once it is what the lock file says. It stays in the store.
@@ -100,16 +103,24 @@ fn recipe(name: &Name, file: &str, lock: &Lock, sources: &BTreeMap<String, (Sour
     text + "FROM meta AS package\nCOPY --from=fetch . /\n"
 }
 
+fn top_folder(url: &SourceUrl) -> &'static str {
+    match url {
+        SourceUrl::Registry { registry: Registry::Crates, .. } => "/crates",
+        SourceUrl::Registry { registry: Registry::Npm, .. } => "/npm",
+        _ => "/python",
+    }
+}
+
 /// Where a file lies in the image. npm's packages may have one name in two scopes.
 fn folder(url: &SourceUrl) -> String {
-    match url {
-        SourceUrl::Registry { registry: Registry::Crates, .. } => "/crates/".to_owned(),
-        SourceUrl::Registry { registry: Registry::Npm, path } => match path.split_once('/') {
-            Some((scope, _)) if scope.starts_with('@') => format!("/npm/{scope}/"),
-            _ => "/npm/".to_owned(),
-        },
-        _ => "/python/".to_owned(),
+    let top = top_folder(url);
+    if let SourceUrl::Registry { registry: Registry::Npm, path } = url
+        && let Some((scope, _)) = path.split_once('/')
+        && scope.starts_with('@')
+    {
+        return format!("{top}/{scope}/");
     }
+    format!("{top}/")
 }
 
 fn test(name: &Name) -> String {
