@@ -28,7 +28,7 @@ tool:
 
 # What a build runs, compiled in an eighth of the time: without signatures, HTTPS and the like, and
 # hardly optimised. It takes the place of the whole program until a command needs more, and then
-# compiles that (crates/cairn/src/rest.rs); from then on the whole program builds, too.
+# compiles that (crates/cairn/src/lazy_compile.rs); from then on the whole program builds, too.
 builder:
 ifeq ($(wildcard target/release/deps/libcairn_trust-*.rlib),)
 	@$(if $(wildcard target/builder/cairn),,cargo fetch --locked --target x86_64-unknown-linux-gnu)

@@ -1,5 +1,5 @@
 //! For the program without the feature `whole`: how cargo was called, so that it can call it
-//! again where the environment is a different one (src/rest.rs).
+//! again where the environment is a different one (src/lazy_compile.rs).
 
 /// What cargo, rustup and rustc look at.
 const REMEMBERED: [&str; 7] = [

@@ -6,13 +6,15 @@ use std::path::PathBuf;
 
 use cairn_core::containerfile;
 use cairn_core::digest::Digest;
+use cairn_core::digests;
+use cairn_core::failure::{self, Failure};
 use cairn_core::plan::ImageRef;
 use cairn_core::store;
 use cairn_core::tree::Name;
 use cairn_sandbox::{Refusal, Status};
 
 use crate::sources::SourceError;
-use crate::{chain, copy, digests, layer, times, users};
+use crate::{chain, copy, layer, times, users};
 
 /// A build that did not come to its end.
 #[derive(Debug, thiserror::Error)]
@@ -316,5 +318,26 @@ impl fmt::Display for StepFailure {
             write!(f, "\n  whole output: {}", log.display())?;
         }
         Ok(())
+    }
+}
+
+impl From<&Error> for Failure {
+    /// What, why, next: from an error of the engine.
+    fn from(error: &Error) -> Failure {
+        let kind = match error.kind() {
+            Kind::Failed => failure::Kind::Failed,
+            Kind::DigestDiffers => failure::Kind::Differs,
+        };
+        let mut failure = Failure::new(kind, error.to_string());
+        let mut below = std::error::Error::source(error);
+        while let Some(error) = below {
+            let text = error.to_string();
+            if !failure.what.contains(&text) {
+                failure = failure.cause(text);
+            }
+            below = error.source();
+        }
+        let hints = error.hint().unwrap_or_default();
+        hints.lines().fold(failure, Failure::hint)
     }
 }

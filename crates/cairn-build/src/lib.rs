@@ -21,7 +21,7 @@
 //! | [`files`] | the files of a stage: trees, owners, COPY, layers |
 //! | [`drivers`] | Docker, Podman and Buildah |
 //! | [`engine`] | packages in order (`worklist`), one package (`build`), its steps (`stage`) |
-//! | [`witness`] | building again, and comparing images |
+//! | [`reproduce`], [`diff`] | building again, and comparing images |
 //!
 //! This crate knows neither the network nor signatures: sources come through the
 //! [`Sources`] trait, what happens is told through [`Progress`].
@@ -35,22 +35,20 @@ pub mod files;
 
 pub mod drivers;
 
-pub mod digests;
 pub mod error;
 pub mod progress;
 pub mod sources;
 
 pub mod engine;
 
-pub mod witness;
-
-pub mod workers;
+pub mod diff;
+pub mod listing;
+pub mod reproduce;
 
 pub use engine::{Attempt, Built, Engine, Options, Part, Shell, ShellEnd, StepTime, Streams};
-pub use engine::{logs, record, request};
+pub use engine::{logs, record, request, workers};
 pub use error::{Error, Kind};
 pub use files::{chain, copy, layer, owner, times, users, view};
 pub use progress::{Event, Progress};
 pub use sources::Sources;
-pub use witness::{diff, listing, reproduce};
 pub use workers::Workers;

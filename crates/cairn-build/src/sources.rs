@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use cairn_core::digest::Digest;
 use cairn_core::plan::SourceUrl;
 
-/// Finds source files by hash. `cairn-registry` implements it with the network; tests
+/// Finds source files by hash. `cairn-fetch` implements it with the network; tests
 /// with a folder.
 pub trait Sources: Send + Sync {
     /// A file whose bytes have this digest, verified, that stays where it is until the

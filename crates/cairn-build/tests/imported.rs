@@ -6,7 +6,7 @@ mod common;
 use std::fs;
 use std::sync::Arc;
 
-use cairn_build::engine::alone::stand_alone;
+use cairn_build::engine::pulled::stand_alone;
 use cairn_build::listing;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::layout;

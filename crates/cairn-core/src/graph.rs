@@ -234,5 +234,4 @@ pub fn why(tree: &Tree, from: &Name, to: &Name) -> Result<Option<Vec<Name>>, Err
 }
 
 #[cfg(test)]
-#[path = "graph/tests.rs"]
 mod tests;

@@ -33,7 +33,7 @@ use crate::tar::{Entry, Kind, WriteError, Writer};
 /// Why images cannot be exported.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("{name:?} is no image name (lower case letters, digits, `.`, `_`, `-` and `/`, then `:tag`)")]
+    #[error("{name:?} is not an image name (lower case letters, digits, `.`, `_`, `-` and `/`, then `:tag`)")]
     Name { name: String },
     #[error("the name {name} is given to two images")]
     NameTwice { name: String },
@@ -258,5 +258,17 @@ impl<R: Read> Read for Hashing<R> {
         let read = self.inner.read(buffer)?;
         self.hasher.update(&buffer[..read]);
         Ok(read)
+    }
+}
+
+/// The tag of a version: `latest` if it is empty, and `_` for each character that a tag cannot have.
+/// A version of more than 128 characters is cut, and ends in a part of its hash.
+pub fn tag(version: &str) -> String {
+    let allowed = |at: usize, c: char| c.is_ascii_alphanumeric() || at > 0 && matches!(c, '.' | '-');
+    let tag: String = version.char_indices().map(|(at, c)| if allowed(at, c) { c } else { '_' }).collect();
+    match tag.len() {
+        0 => "latest".to_owned(),
+        1..=128 => tag,
+        _ => format!("{tag:.111}-{:.16}", Digest::of(version.as_bytes()).hex()),
     }
 }

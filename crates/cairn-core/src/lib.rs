@@ -2,19 +2,22 @@
 //!
 //! This crate turns a package definition into plain data and plain data into the
 //! canonical image. It has no network, no processes, no clock and no environment;
-//! only [`store`], [`tree`] and [`layout`] touch the file system.
+//! only [`store`], [`tree`], [`digests`], [`layout`] and [`atomic`] touch the file system.
 #![forbid(unsafe_code)]
 
+pub mod atomic;
 pub mod containerfile;
 pub mod digest;
+pub mod digests;
+pub mod failure;
 pub mod graph;
 pub mod image;
 pub mod json;
 pub mod layout;
-pub mod lint;
 pub mod name;
 mod path;
 pub mod plan;
+pub mod report;
 pub mod store;
 pub mod tar;
 pub mod text;

@@ -25,9 +25,9 @@
 //!
 //! Several processes may use one store at once. [`Store::gc`] waits for all of them.
 
+mod access;
 mod blob;
 mod dirty;
-mod doubt;
 mod gc;
 mod hashing;
 mod lock;
@@ -36,7 +36,8 @@ mod remove;
 mod step;
 mod sum;
 mod tree;
-pub(crate) mod used;
+mod unchecked;
+pub(crate) mod users;
 mod verify;
 
 use std::fs;
@@ -124,7 +125,7 @@ impl Store {
         }
         let users = lock::acquire(&home.join("locks/store"), Lock::Shared)?;
         let dirty = dirty::Marker::new(home);
-        Ok(Store { home: home.to_owned(), root, doubts: doubt::any(home), users, dirty })
+        Ok(Store { home: home.to_owned(), root, doubts: unchecked::any(home), users, dirty })
     }
 
     /// The directory that holds the store.

@@ -147,6 +147,17 @@ pub fn cve_numbers(text: &str) -> Vec<String> {
     text.split("CVE-").skip(1).filter_map(number).collect()
 }
 
+/// `1 package`, `2 packages`.
+pub fn count(number: usize, what: &str) -> String {
+    format!("{number} {what}{}", if number == 1 { "" } else { "s" })
+}
+
+/// Readable by a person: UTF-8 without control characters but tab and line ends.
+pub fn is_text(bytes: &[u8]) -> bool {
+    std::str::from_utf8(bytes)
+        .is_ok_and(|t| !t.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t' | '\r')))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

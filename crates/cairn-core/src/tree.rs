@@ -23,6 +23,7 @@ mod cache;
 mod load;
 mod read;
 mod recipe;
+mod summary;
 mod upstream;
 
 use std::collections::BTreeMap;
@@ -37,6 +38,7 @@ pub use cache::StatCache;
 pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
 pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;
+pub use summary::summary;
 
 /// All packages.
 #[derive(Debug, Default)]

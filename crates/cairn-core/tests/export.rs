@@ -198,3 +198,16 @@ fn run(program: &str, arguments: &[&str]) -> String {
 fn path(path: &Path) -> &str {
     path.to_str().expect("temporary paths are plain")
 }
+
+#[test]
+fn every_version_has_a_tag() {
+    use cairn_core::layout::tag;
+    let table =
+        [("1.2-r_3", "1.2-r_3"), ("0.0~git1+dfsg", "0.0_git1_dfsg"), (".1:é", "_1__"), ("", "latest")];
+    for (version, expected) in table {
+        assert_eq!(tag(version), expected);
+    }
+    let (long, longer) = (tag(&"1".repeat(129)), tag(&"1".repeat(130)));
+    assert_eq!((long.len(), longer.len()), (128, 128));
+    assert_ne!(long, longer);
+}

@@ -25,6 +25,8 @@ pub mod advisories;
 pub mod catalogue;
 pub mod contents;
 mod folder;
+pub mod metadata;
+pub mod platforms;
 mod referrer;
 mod registry;
 

@@ -1,9 +1,9 @@
 //! One job from its inputs to its outputs, whatever fails on the way.
 
+use crate::backoff::Patience;
 use crate::connection::Connection;
 use crate::inputs;
 use crate::job::Job;
-use crate::patience::Patience;
 use crate::storage::{self, Blob, Lost, SHA256};
 use bazel_remote_apis::build::bazel::remote::execution::v2 as api;
 use bazel_remote_apis::google::longrunning::{Operation, operation};

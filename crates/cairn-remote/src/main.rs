@@ -10,11 +10,11 @@
 
 #![forbid(unsafe_code)]
 
+mod backoff;
 mod connection;
 mod execution;
 mod inputs;
 mod job;
-mod patience;
 mod storage;
 
 use cairn_core::json::Value;

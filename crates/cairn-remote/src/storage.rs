@@ -1,7 +1,7 @@
 //! The server's storage. What comes out of it is hashed: servers hand out damaged files without a word.
 
+use crate::backoff::{Patience, patiently};
 use crate::connection::Connection;
-use crate::patience::{Patience, patiently};
 use bazel_remote_apis::build::bazel::remote::execution::v2 as api;
 use bazel_remote_apis::google::bytestream::{ReadRequest, WriteRequest};
 use cairn_core::digest::{Digest, Hasher};

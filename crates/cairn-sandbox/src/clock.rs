@@ -1,6 +1,6 @@
 //! A time, written as the different calls write it.
 
-use crate::calls::Clock;
+use crate::seccomp_rules::Clock;
 
 /// Since 1970.
 #[derive(Debug, Clone, Copy)]

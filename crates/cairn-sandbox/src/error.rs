@@ -3,8 +3,6 @@
 use std::io;
 use std::path::PathBuf;
 
-use crate::remedy;
-
 /// A failure of the sandbox or of its request, as opposed to one of the command.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -81,16 +79,9 @@ pub enum Error {
     Died(String),
 }
 
-impl Error {
-    /// What helps against it on this machine, in one line: a command, a setting or an option.
-    pub fn remedy(&self) -> Option<String> {
-        remedy::remedy(self)
-    }
-}
-
 fn directory_hint(source: &io::Error) -> &'static str {
     match source.raw_os_error() {
-        Some(libc::ELOOP) => " (a link of /proc, such as /proc/self/fd/3, is no folder of the image)",
+        Some(libc::ELOOP) => " (a link of /proc, such as /proc/self/fd/3, is not a folder of the image)",
         _ => "",
     }
 }

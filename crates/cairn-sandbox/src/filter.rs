@@ -16,7 +16,9 @@ use std::sync::OnceLock;
 
 use libc::sock_filter;
 
-use crate::calls::{EVERYWHERE, I386, NEWEST, PRIVATE, ROOTLESS, Rule, Then, USERS, VARIED, When, X86_64};
+use crate::seccomp_rules::{
+    EVERYWHERE, I386, NEWEST, PRIVATE, ROOTLESS, Rule, Then, USERS, VARIED, When, X86_64,
+};
 
 type Program = Vec<sock_filter>;
 
@@ -223,7 +225,7 @@ fn instruction(code: u32, jt: u8, jf: u8, k: u32) -> sock_filter {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::calls;
+    use crate::seccomp_rules;
 
     /// What the kernel would answer: a machine for the instructions used here.
     fn run(program: &[sock_filter], arch: u32, number: u32, args: [u64; 6]) -> u32 {
@@ -329,13 +331,13 @@ mod tests {
                 for value in arguments {
                     let args = [value; 6];
                     let got = run(program, arch, number, args);
-                    let first = calls::all().find(|rule| {
+                    let first = seccomp_rules::all().find(|rule| {
                         let ours = if arch == X86_64 { rule.x86_64 } else { rule.i386 };
                         ours == Some(number) && rule.when.iter().all(|when| when.holds(&args))
                     });
                     let what = format!("call {number} of {arch:#x} with {value:#x}");
                     assert_eq!(got, first.map_or(ALLOW, answer), "{what}");
-                    let found = calls::find(arch, number, &args).is_some();
+                    let found = seccomp_rules::find(arch, number, &args).is_some();
                     assert_eq!(got == ASK, found, "{what}");
                 }
             }

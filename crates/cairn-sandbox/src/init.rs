@@ -19,12 +19,12 @@ use rustix::process::{
     set_parent_process_death_signal, setrlimit, umask,
 };
 
-use crate::answers::Answers;
 use crate::command::{self, Handover, Word};
-use crate::left;
 use crate::plan::Plan;
+use crate::processes;
 use crate::report::Report;
 use crate::root;
+use crate::seccomp_notify::Answers;
 use crate::step::{At, Failure, Step};
 use crate::sys;
 use crate::text::Text;
@@ -210,7 +210,7 @@ impl Watch<'_> {
                 deadline = now + i64::from(self.plan.grace_ms);
             }
             if now >= deadline {
-                if !left::all_wait_for_ever(self.proc.as_fd()) {
+                if !processes::all_wait_for_ever(self.proc.as_fd()) {
                     self.report_left(trial_stack);
                 }
                 break;
@@ -307,7 +307,7 @@ impl Watch<'_> {
     /// kernel gives no more (threads count there too).
     fn is_full(&self, trial_stack: &mut [u8]) -> bool {
         let most = self.plan.processes;
-        left::count(self.proc.as_fd(), most) >= most || !sys::can_fork(trial_stack)
+        processes::count(self.proc.as_fd(), most) >= most || !sys::can_fork(trial_stack)
     }
 
     fn report_left(&self, trial_stack: &mut [u8]) {
@@ -316,7 +316,7 @@ impl Watch<'_> {
             return;
         }
         let mut names: Text<400> = Text::new();
-        left::names(self.proc.as_fd(), &mut names);
+        processes::names(self.proc.as_fd(), &mut names);
         Report::Left { names: names.as_bytes() }.send(&self.plan.report);
     }
 }

@@ -13,45 +13,44 @@
 //!
 //! This is the only crate of the workspace with unsafe code.
 
-mod answers;
-mod calls;
-mod ceiling;
 mod cgroup;
 mod clock;
 mod command;
-mod devices;
+mod cpus;
 mod directory;
 mod error;
 mod filter;
 mod init;
-mod left;
-mod lone;
-mod look;
 mod notes;
 mod outcome;
 mod owners;
+mod permissions;
 mod plan;
 mod probe;
-mod processors;
+mod processes;
 mod program;
 mod remedy;
 mod report;
 mod request;
-mod rights;
+mod rlimit;
 mod root;
 mod run;
+mod seccomp_notify;
+mod seccomp_rules;
+mod single_uid;
+mod stat;
 mod step;
 mod sys;
 mod text;
 mod vdso;
-mod workplace;
+mod work_dir;
 
 pub use error::Error;
-pub use lone::leave_lone_root;
 pub use outcome::{Outcome, Refusal, Status};
 pub use probe::{Check, probe};
 pub use request::{Below, Conditions, Limits, Mount, Request};
 pub use run::run;
+pub use single_uid::leave_lone_root;
 pub use sys::heed_children;
 
 /// Rootless only: the extended attribute that holds the owner a command gave to a

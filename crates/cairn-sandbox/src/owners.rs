@@ -6,8 +6,8 @@
 //! one. The same list has the setuid and setgid bits that a command gives to a file: on disk
 //! the kernel would take them away with the next write, which it does not for root.
 //!
-//! Whoever looks at a file is told what root's build would show ([`crate::look`]), and may do what
-//! root's build would allow ([`crate::rights`]).
+//! Whoever looks at a file is told what root's build would show ([`crate::stat`]), and may do what
+//! root's build would allow ([`crate::permissions`]).
 
 use std::cell::Cell;
 use std::ffi::CStr;

@@ -9,12 +9,12 @@ use std::path::{Path, PathBuf};
 use libc::sock_filter;
 use rustix::process::{Gid, Resource, Rlimit};
 
-use crate::ceiling;
 use crate::error::Error;
 use crate::request::{Mount, Request};
+use crate::rlimit;
 use crate::sys::Strings;
-use crate::workplace::{Workplace, overlay_of};
-use crate::{filter, processors, program};
+use crate::work_dir::{Workplace, overlay_of};
+use crate::{cpus, filter, program};
 
 /// Where Docker looks when an image sets no PATH.
 const DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -147,8 +147,8 @@ impl Plan {
             terminal: request.terminal.is_some(),
             init_maps: init_maps(),
             command_maps: [request.uid, request.gid].map(|id| format!("{id} 0 1\n").into_bytes()),
-            pid_max: ceiling::process_numbers_are_namespaced()
-                .then(|| (request.limits.processes + ceiling::FIRST_REUSED).to_string().into_bytes()),
+            pid_max: rlimit::process_numbers_are_namespaced()
+                .then(|| (request.limits.processes + rlimit::FIRST_REUSED).to_string().into_bytes()),
             group: None,
             hostname: request.conditions.hostname.clone().into_bytes(),
             lower: host_paths("lower", &request.lower)?,
@@ -156,8 +156,8 @@ impl Plan {
             overlay_work: host_path("work", &place.overlay())?,
             work: host_path("work", place.dir())?,
             mounts: mount_plans(&request.mounts)?,
-            cpuinfo: processors::cpuinfo(request.cpus).into_bytes(),
-            stat: processors::stat(request.cpus).into_bytes(),
+            cpuinfo: cpus::cpuinfo(request.cpus).into_bytes(),
+            stat: cpus::stat(request.cpus).into_bytes(),
             first: program::start(),
             argv: arguments(&request.argv, &env)?,
             env: strings("env", env.into_iter().map(|(name, value)| format!("{name}={value}")))?,
@@ -167,7 +167,7 @@ impl Plan {
             groups: groups.into_iter().map(Gid::from_raw).collect(),
             umask: request.conditions.umask,
             persona: persona(request),
-            limits: ceiling::limits(&request.limits),
+            limits: rlimit::limits(&request.limits),
             links: request.below.links.iter().map(|(path, owner)| (path.clone(), *owner)).collect(),
             special: request
                 .below

@@ -7,12 +7,12 @@ use std::fs::{self, DirBuilder, Permissions};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
-use crate::ceiling;
 use crate::cgroup::Group;
 use crate::error::Error;
 use crate::outcome::Outcome;
 use crate::program::program;
 use crate::request::Request;
+use crate::rlimit;
 use crate::run::{check_devices, run};
 
 /// One thing tried.
@@ -94,7 +94,7 @@ fn narrow_programs(dir: &Path) -> Check {
 }
 
 fn process_limit() -> Check {
-    let found = match (ceiling::process_numbers_are_namespaced(), is_root()) {
+    let found = match (rlimit::process_numbers_are_namespaced(), is_root()) {
         (true, _) | (false, false) => "enforced in each sandbox",
         (false, true) if Group::new(2).is_some() => "enforced by a control group for each sandbox",
         (false, true) => {

@@ -5,8 +5,8 @@ use std::fs;
 use std::io;
 use std::path::Path;
 
-use crate::ceiling::release;
 use crate::error::Error;
+use crate::rlimit::release;
 use crate::step::Step;
 
 /// The first Linux with `mount_setattr`.
@@ -16,7 +16,7 @@ const ANOTHER_DISK: &str = "set CAIRN_HOME to a folder on ext4, xfs, btrfs or a 
                             (in a container: on a volume)";
 
 /// What helps against `error`, if that is known.
-pub fn remedy(error: &Error) -> Option<String> {
+fn remedy(error: &Error) -> Option<String> {
     match error {
         Error::Disk { .. } => Some(ANOTHER_DISK.to_owned()),
         Error::Group { name, .. } => Some(format!("newgrp {name}    # then the same command again")),
@@ -122,6 +122,13 @@ fn is_root() -> bool {
 
 fn setting(path: &str) -> String {
     fs::read_to_string(path).map(|text| text.trim().to_owned()).unwrap_or_default()
+}
+
+impl Error {
+    /// What helps against it on this machine, in one line: a command, a setting or an option.
+    pub fn remedy(&self) -> Option<String> {
+        remedy(self)
+    }
 }
 
 #[cfg(test)]

@@ -23,6 +23,8 @@
 //!   /dev         a tmpfs: null zero full random urandom tty, fd links, shm, pts
 //! ```
 
+pub mod devices;
+
 use std::ffi::{CStr, CString};
 use std::ops::Range;
 use std::os::fd::{AsFd, IntoRawFd, OwnedFd};
@@ -37,7 +39,6 @@ use rustix::mount::{
     mount, mount_change, move_mount, open_tree, unmount,
 };
 
-use crate::devices;
 use crate::plan::{MountPlan, Plan, What};
 use crate::step::{At, Failure, Step};
 use crate::sys;

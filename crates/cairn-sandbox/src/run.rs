@@ -14,9 +14,7 @@ use rustix::net::{AddressFamily, SocketFlags, SocketType, socketpair};
 use rustix::pipe::{PipeFlags, pipe_with};
 use rustix::process::{Signal, WaitId, WaitIdOptions, pidfd_send_signal, waitid};
 
-use crate::calls::{self, Question, Then};
 use crate::cgroup::Group;
-use crate::devices;
 use crate::error::Error;
 use crate::init;
 use crate::outcome::{Outcome, Refusal, Status};
@@ -24,9 +22,11 @@ use crate::plan::Plan;
 use crate::remedy::{FIRST_STEP, is_limit};
 use crate::report::{Report, Reports};
 use crate::request::Request;
+use crate::root::devices;
+use crate::seccomp_rules::{self, Question, Then};
 use crate::step::Step;
 use crate::sys::{self, Forked};
-use crate::workplace::Workplace;
+use crate::work_dir::Workplace;
 
 const NAMESPACES: i32 = libc::CLONE_NEWNS
     | libc::CLONE_NEWPID
@@ -202,7 +202,7 @@ impl Heard {
                 self.owners.insert(path.to_vec(), (uid, gid));
             }
             Report::Refused { rule } => {
-                self.tried = calls::at_index(rule).map(|rule| match rule.then {
+                self.tried = seccomp_rules::at_index(rule).map(|rule| match rule.then {
                     Then::Ask(Question::Device) => Refusal::DeviceNode,
                     _ => Refusal::SystemCall(rule.name),
                 });

@@ -24,6 +24,7 @@ use crate::quorum::{Rules, Signed};
 use crate::roots::{self, Signers, Unaccepted};
 use crate::statement::{self, Root, Statement, StatementError};
 use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Kind};
 use cairn_core::text;
 use cairn_core::tree::Name;
 use rustix::fs::{Mode, OFlags};
@@ -242,7 +243,10 @@ pub fn read_root(tree: &Path, version: i64) -> Result<(Root, Digest)> {
     let bytes = read(&path, MAX_FILE)?;
     match statement::parse(&bytes).map_err(bad_root(&path))? {
         Statement::Root(root) if root.version == version => Ok((root, Digest::of(&bytes))),
-        _ => Err(FolderError::BadRoot { path, problem: format!("is no root document of version {version}") }),
+        _ => Err(FolderError::BadRoot {
+            path,
+            problem: format!("is not a root document of version {version}"),
+        }),
     }
 }
 
@@ -401,4 +405,26 @@ fn read(path: &Path, limit: usize) -> Result<Vec<u8>> {
         return Err(FolderError::TooLong { path: path.to_owned(), limit });
     }
     Ok(bytes)
+}
+
+impl From<&FolderError> for Failure {
+    fn from(error: &FolderError) -> Failure {
+        let failure = Failure::new(Kind::Untrusted, "the trusted files are not used").because(error);
+        match error {
+            FolderError::NoRoot => Failure::new(
+                Kind::Untrusted,
+                "nobody vouches for images in this tree yet, so none can be verified",
+            )
+            .because(error)
+            .hint("cairn policy setup YOUR-NAME")
+            .hint("what that does: docs/trust.md, \"The first ceremony\""),
+            FolderError::Files { path, .. } => failure
+                .hint(format!("if nobody meant to change it: git checkout -- trust/{path}"))
+                .hint("otherwise: cairn policy propose --threshold K, then enough people: cairn policy sign"),
+            FolderError::RootReplaced(_) => failure.hint(
+                "compare `cairn policy show` with somebody; for another project use a CAIRN_HOME of its own",
+            ),
+            _ => failure,
+        }
+    }
 }

@@ -9,6 +9,9 @@ use crate::freshness::{self, Stale};
 use crate::quorum::{self, Question, Tally, Verified};
 use crate::roots::Seen;
 use crate::statement::{Entry, Snapshot};
+use crate::subject::Subject;
+use crate::trust_state::{StateFile, TrustState};
+use cairn_core::failure::{Failure, Kind};
 use std::path::{Path, PathBuf};
 
 /// The trusted files and the newest snapshot, read once.
@@ -18,7 +21,10 @@ pub struct Judge {
     pub trust: Trust,
     /// The newest snapshot, and what to remember of it; or why there is none.
     pub fresh: Result<(Snapshot, Seen), Stale>,
-    tree: PathBuf,
+    /// The directory with `trust/`, `signatures/` and `snapshots/`.
+    pub tree: PathBuf,
+    /// Seconds since 1970.
+    pub now: i64,
 }
 
 /// Why an image must not be used.
@@ -41,7 +47,36 @@ impl Judge {
     ) -> Result<Judge, FolderError> {
         let trust = Trust::load(tree, root, now)?;
         let fresh = freshness::newest(&trust, tree, seen, now);
-        Ok(Judge { trust, fresh, tree: tree.to_owned() })
+        Ok(Judge { trust, fresh, tree: tree.to_owned(), now })
+    }
+
+    /// As [`Judge::open`], with what `state` remembers; what was accepted is remembered in turn.
+    pub fn open_with(tree: &Path, state: &StateFile, now: i64) -> Result<Judge, Failure> {
+        let known = state.read()?;
+        let judge = Judge::open(tree, known.root, known.snapshot, now).map_err(|e| Failure::from(&e))?;
+        let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
+        let accepted = TrustState { root: Some(judge.trust.known), snapshot };
+        if accepted != known {
+            state.keep(accepted)?;
+        }
+        Ok(judge)
+    }
+
+    /// The newest snapshot, or why there is none.
+    pub fn snapshot(&self) -> Result<&Snapshot, &Stale> {
+        self.fresh.as_ref().map(|(snapshot, _)| snapshot)
+    }
+
+    /// Whether the subject's image may be used; a failure holds every reason.
+    pub fn subject(&self, subject: &Subject) -> Result<Verified, Failure> {
+        let failure = Failure::new(Kind::Untrusted, subject.name.to_string());
+        let Some(image) = subject.image else {
+            return Err(failure.cause("digests/ records no image for it"));
+        };
+        self.judge(subject.question(image, self.now)).map_err(|refused| {
+            let ignored = refused.ignored.iter().map(|(file, why)| format!("{file}: {why}"));
+            refused.reasons.iter().cloned().chain(ignored).fold(failure, Failure::cause)
+        })
     }
 
     /// Answers the question. The objections that the snapshot names are added to it.

@@ -58,7 +58,7 @@ impl TryFrom<String> for Role {
             "reproducer" => Ok(Role::Reproducer),
             "root" => Ok(Role::Root),
             "machine" => Ok(Role::Machine),
-            _ => Err(format!("`{word}` is no role")),
+            _ => Err(format!("`{word}` is not a role")),
         }
     }
 }
@@ -70,7 +70,7 @@ impl TryFrom<String> for KeyKind {
         match word.as_str() {
             "openpgp" => Ok(KeyKind::Openpgp),
             "ssh" => Ok(KeyKind::Ssh),
-            _ => Err(format!("`{word}` is no kind of key")),
+            _ => Err(format!("`{word}` is not a kind of key")),
         }
     }
 }

@@ -6,12 +6,12 @@
 mod args;
 mod commands;
 mod error;
+#[cfg(not(feature = "whole"))]
+mod lazy_compile;
 mod names;
 mod output;
 mod project;
 mod remote;
-#[cfg(not(feature = "whole"))]
-mod rest;
 mod session;
 mod sources;
 
@@ -52,7 +52,7 @@ fn refuse(error: &clap::Error) -> ExitCode {
     let line = |line: &str| Some(line.trim().strip_prefix("tip: ")?.to_owned());
     let mut failure = Failure::usage(text.lines().next().unwrap_or_default().trim_start_matches("error: "));
     failure.hints = text.lines().filter_map(line).collect();
-    failure.report(true, false)
+    error::report(&failure, true, false)
 }
 
 fn main() -> ExitCode {
@@ -66,8 +66,8 @@ fn main() -> ExitCode {
     let output = Output::new(&cli.global);
     let ended = commands::run(&cli, output);
     #[cfg(not(feature = "whole"))]
-    if ended.is_err() && rest::is_needed() {
-        return rest::go_on(output).report(output.json, output.colours);
+    if ended.is_err() && lazy_compile::is_needed() {
+        return error::report(&lazy_compile::go_on(output), output.json, output.colours);
     }
     match ended {
         Ok(code) => {
@@ -77,6 +77,6 @@ fn main() -> ExitCode {
             }
             code
         }
-        Err(failure) => failure.report(output.json, output.colours),
+        Err(failure) => error::report(&failure, output.json, output.colours),
     }
 }

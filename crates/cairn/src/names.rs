@@ -77,6 +77,12 @@ fn from_path(text: &str) -> Option<Name> {
     there.and_then(|path| below(&path)).or_else(|| below(&Path::new("/").join(text)))
 }
 
+/// `GROUP/NAME`, or `GROUP-NAME` as in file names, for a package that no tree has.
+pub fn parse(text: &str) -> Result<Name> {
+    let parsed = if text.contains('/') { text.parse() } else { Name::from_flat(text) };
+    parsed.map_err(|e| Failure::usage(e.to_string()).hint("cairn graph    # lists the packages"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

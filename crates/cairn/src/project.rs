@@ -3,7 +3,6 @@
 use crate::args::Global;
 use crate::error::{Failure, Result, doing};
 use cairn_core::store::Store;
-use cairn_core::tree::Name;
 use std::path::{Path, PathBuf};
 
 /// The folder with `packages/`.
@@ -82,15 +81,4 @@ pub fn store(global: &Global) -> Result<Store> {
         let failure = doing(format!("open the store {}", home.display()))(error);
         hint.into_iter().fold(failure, Failure::hint)
     })
-}
-
-/// `GROUP/NAME`, or `GROUP-NAME` as in file names.
-pub fn name(text: &str) -> Result<Name> {
-    let parsed = if text.contains('/') { text.parse() } else { Name::from_flat(text) };
-    parsed.map_err(|e| Failure::usage(e.to_string()).hint("cairn graph    # lists the packages"))
-}
-
-/// Several of them.
-pub fn names(texts: &[String]) -> Result<Vec<Name>> {
-    texts.iter().map(|text| name(text)).collect()
 }

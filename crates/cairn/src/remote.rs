@@ -8,7 +8,8 @@
 //! One job builds one package: its definition, its sources and the images that it needs go there,
 //! its image comes back. Owners, modes and links are inside the layers, so no server changes them.
 
-use crate::commands::worker;
+pub mod worker;
+
 use crate::error::{Failure, Result, doing};
 use cairn_build::record::BuildRecord;
 use cairn_build::steps::Key;

@@ -1,7 +1,7 @@
 //! What most commands begin with: the tree, the engine on it, and the packages that were named.
 
 use crate::args::{EngineName, Global, How, Names};
-use crate::error::{Failure, Kind, Result};
+use crate::error::{Failure, Result};
 use crate::output::{Output, Prospect, Tasks, View, count};
 use crate::project::{self, Project};
 use crate::sources::StoreSources;
@@ -153,19 +153,5 @@ pub fn run(engine: &Engine, targets: &[Name]) -> Result<Vec<Arc<Built>>> {
 
 /// What, why, next: from an error of the engine.
 pub fn failure(error: &cairn_build::Error) -> Failure {
-    let kind = match error.kind() {
-        cairn_build::Kind::Failed => Kind::Failed,
-        cairn_build::Kind::DigestDiffers => Kind::Differs,
-    };
-    let mut failure = Failure::new(kind, error.to_string());
-    let mut below = std::error::Error::source(error);
-    while let Some(error) = below {
-        let text = error.to_string();
-        if !failure.what.contains(&text) {
-            failure = failure.cause(text);
-        }
-        below = error.source();
-    }
-    let hints = error.hint().unwrap_or_default();
-    hints.lines().fold(failure, Failure::hint)
+    error.into()
 }

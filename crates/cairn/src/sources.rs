@@ -8,7 +8,7 @@ use cairn_core::digest::{self, Digest};
 use cairn_core::plan::{DEBIAN_MIRROR, Registry, SourceUrl};
 use cairn_core::store::{Lock, Store};
 use cairn_core::tree::{Name, Package, read_text};
-use cairn_registry::fetch::{Fetcher, Mirrors};
+use cairn_fetch::fetch::{Fetcher, Mirrors};
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io;
@@ -103,7 +103,7 @@ impl StoreSources {
             .map_err(|e| {
                 #[cfg(not(feature = "whole"))]
                 if e.needs_https() {
-                    crate::rest::need();
+                    crate::lazy_compile::need();
                 }
                 Self::fail(e.to_string(), e.wrong_hash())
             })

@@ -9,12 +9,12 @@ use cairn_core::plan::{ImageRef, Plan};
 use super::Built;
 use super::package::Package;
 use super::stage::{Build, StepTime};
+use super::workers::Order;
 use crate::drivers::{self, Foreign};
 use crate::error::Error;
 use crate::logs::Logs;
 use crate::progress::Event;
 use crate::record::{BuildRecord, Origin, host_facts};
-use crate::workers::Order;
 
 /// The label that carries a package's version.
 const VERSION: &str = "org.opencontainers.image.version";

@@ -8,7 +8,7 @@ use cairn_core::graph::{self, Node};
 use cairn_core::plan::ImageRef;
 use cairn_core::tree::Name;
 
-use super::alone::{self, Alone};
+use super::pulled::{self, Alone};
 use super::schedule::Task;
 use super::{Built, Engine, estimate_key, order};
 use crate::chain::Trees;
@@ -84,7 +84,7 @@ impl Engine {
         let mut finished: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
         let alone = self.alone()?;
         if !alone.is_empty() {
-            roots.push(alone::any());
+            roots.push(pulled::any());
         }
         for node in order {
             let source = &self.tree.packages[&node.name];

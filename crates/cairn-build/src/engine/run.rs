@@ -22,7 +22,7 @@ use crate::steps::Key;
 use crate::users;
 use crate::view::View;
 
-mod unsaid;
+mod ownership;
 
 /// Brings links of lower trees into the tree at `root` if the command gave them away:
 /// in a store of an ordinary user no system call did, so overlayfs did not either.
@@ -160,7 +160,7 @@ impl Build<'_> {
         // chain was built on ext4. Another order needs every digest of the chain anew.
         to_run.conditions.disk_order = self.package.name.group() == BOOTSTRAP;
         if ownership == Ownership::Logical {
-            to_run.below = unsaid::below(&engine.store, &request.chain, below, request.uid)?;
+            to_run.below = ownership::below(&engine.store, &request.chain, below, request.uid)?;
         }
         let outcome = cairn_sandbox::run(&to_run);
         self.logs.end(&mut entry, outcome.as_ref().is_ok_and(|outcome| outcome.succeeded()))?;
@@ -175,7 +175,7 @@ impl Build<'_> {
         links.extend(outcome.owners);
         let user = (request.uid, request.gid);
         if ownership == Ownership::Logical {
-            unsaid::write_down(root, user, &mut links)?;
+            ownership::write_down(root, user, &mut links)?;
         }
         let plain = layer::capture(root, ownership, user, &mut links)?;
         Ok(Made { links, plain })

@@ -11,9 +11,9 @@ use super::order::BOOTSTRAP;
 use super::package::Package;
 use super::schedule::{self, OnFailure, Task};
 use super::{Built, Engine, estimate_key, order};
-use crate::digests::{Entry, version_field};
 use crate::error::{Difference, Error};
 use crate::progress::Event;
+use cairn_core::digests::{Entry, version_field};
 
 impl Engine {
     /// Builds `targets` and all they need; gives all of them in order.

@@ -485,5 +485,4 @@ impl<'a> Lexer<'a> {
 }
 
 #[cfg(test)]
-#[path = "expand_tests.rs"]
 mod tests;

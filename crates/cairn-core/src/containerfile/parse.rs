@@ -1,5 +1,7 @@
 //! From logical lines to stages: the frame of the parser.
 
+mod instructions;
+
 use std::cell::Cell;
 use std::collections::HashSet;
 
@@ -8,7 +10,7 @@ use super::expand::{self, Rules};
 use super::flags::{self, Flags};
 use super::heredoc::Mark;
 use super::lines::Lines;
-use super::{Error, Heredoc, Instruction, Kind, Recipe, Span, Stage, Word, instructions, split};
+use super::{Error, Heredoc, Instruction, Kind, Recipe, Span, Stage, Word, split};
 
 /// No Containerfile is larger, in bytes.
 pub const MAX_SIZE: usize = 4 << 20;

@@ -20,7 +20,7 @@ pub const MAX_LAYERS: usize = 127;
 pub enum Error {
     #[error("the {document} has {size} bytes, more than {MAX_DOCUMENT}")]
     TooLong { document: &'static str, size: usize },
-    #[error("the {document} is no strict JSON: {source}")]
+    #[error("the {document} is not strict JSON: {source}")]
     Json { document: &'static str, source: json::Error },
     #[error("{place}: {problem}")]
     Member { place: String, problem: String },

@@ -8,21 +8,24 @@
 //! `ARG X` without the value that comes from elsewhere. [`crate::lint`] warns of both
 //! in the stage that becomes the image.
 
+mod files;
+mod run;
+
 use std::collections::{BTreeMap, HashMap};
 
 use super::env::{self, Env, Expander, Mirror};
 use super::quote::{go_set, plain_list, quoted_list};
-use super::run::with_shell;
 use super::stages::{Origin, Stages};
 use super::state::State;
 use super::{
     Base, CopyFrom, DEBIAN_MIRROR, Fetch, ImageRef, MountKind, Op, PLATFORM, Plan, PlannedStage, Registry,
-    SourceUrl, Step, files, ports, run, signal,
+    SourceUrl, Step, ports, signal,
 };
 use crate::containerfile::{Arg, Command, Error, Instruction, Kind, Pair, Recipe, Span, Word};
 use crate::digest::Digest;
 use crate::image::{Config, DEFAULT_PATH, History};
 use crate::path;
+use run::with_shell;
 
 /// No value of a variable is longer, in bytes. Linux hands no program more than 128 KiB.
 const MAX_VALUE: usize = 1 << 20;

@@ -8,8 +8,8 @@ use std::sync::atomic::{AtomicU64, Ordering};
 
 use crate::digest::{self, Digest};
 
-use super::doubt::Kind;
 use super::hashing::HashingWriter;
+use super::unchecked::Kind;
 use super::{Error, Result, Store, at};
 
 impl Store {

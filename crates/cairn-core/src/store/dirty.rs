@@ -5,13 +5,13 @@
 //! a marker `dirty/BOOT.NAME` down before its first write. Whoever closes the store
 //! brings everything to the disk, and then takes away its own marker and those of
 //! processes that were killed. A marker of another boot means that the machine went down
-//! before anybody did: see [`super::doubt`].
+//! before anybody did: see [`super::unchecked`].
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
-use super::{Lock, Result, at, doubt, lock};
+use super::{Lock, Result, at, lock, unchecked};
 
 /// This process's marker. Syncs when it is dropped.
 #[derive(Debug)]
@@ -87,7 +87,7 @@ pub(super) fn recover(home: &Path) -> Result<()> {
     if stale.is_empty() {
         return Ok(());
     }
-    doubt::everything(home)?;
+    unchecked::everything(home)?;
     let tmp = home.join("tmp");
     super::tree::remove(&tmp)?;
     fs::create_dir(&tmp).map_err(at("make", &tmp))?;

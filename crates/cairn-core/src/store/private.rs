@@ -10,10 +10,11 @@ use std::io::{self, ErrorKind};
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt, chown};
 use std::path::Path;
 
+use super::access::is_ours;
 use rustix::io::Errno;
 use rustix::process::{getegid, geteuid};
 
-use super::{DIRS, Error, Result, at, doubt, lock};
+use super::{DIRS, Error, Result, at, lock, unchecked};
 
 /// What else is in a store of b4c3384, and what every ext4 volume has.
 const OTHERS: [&str; 5] = ["mode", "stat", "trust.json", "unchecked", "lost+found"];
@@ -51,7 +52,7 @@ fn doubt_open_trees(home: &Path) -> Result<bool> {
     }
     let Some(_alone) = lock::alone(&home.join("locks/store"))? else { return Ok(false) };
     if open() {
-        doubt::open_trees(home)?;
+        unchecked::open_trees(home)?;
         close(&trees, false).map_err(at("close to others", &trees))?;
     }
     Ok(true)
@@ -87,10 +88,6 @@ fn owned(path: &Path) -> Result<Metadata> {
     }
 }
 
-fn is_ours(meta: &Metadata) -> bool {
-    meta.uid() == geteuid().as_raw()
-}
-
 fn is_closed(path: &Path, meta: &Metadata) -> bool {
     let has = |list| rustix::fs::getxattr(path, list, &mut [0u8; 0]).is_ok();
     meta.mode() & 0o7077 == 0 && !LISTS.into_iter().any(has)
@@ -116,35 +113,6 @@ fn is_dedicated(home: &Path) -> bool {
         |name: &str| OTHERS.contains(&name) || DIRS.iter().any(|dir| dir.split('/').next() == Some(name));
     let entries = fs::read_dir(home).into_iter().flatten();
     entries.flatten().all(|entry| entry.file_name().to_str().is_some_and(known))
-}
-
-/// Whether somebody else has changed the tree at `root` since it was moved there. The
-/// kernel notes when, and nobody can set that time.
-pub(super) fn is_changed(root: &Path) -> io::Result<bool> {
-    let meta = fs::metadata(root)?;
-    Ok(is_open(&meta) || has_changed_since(root, changed(&meta))?)
-}
-
-fn has_changed_since(dir: &Path, moved: (i64, i64)) -> io::Result<bool> {
-    for entry in fs::read_dir(dir)? {
-        let entry = entry?;
-        let meta = entry.metadata()?;
-        if is_open(&meta) && changed(&meta) > moved
-            || meta.is_dir() && has_changed_since(&entry.path(), moved)?
-        {
-            return Ok(true);
-        }
-    }
-    Ok(false)
-}
-
-/// Whether others can change it.
-fn is_open(meta: &Metadata) -> bool {
-    !is_ours(meta) || !meta.is_symlink() && meta.mode() & 0o022 != 0
-}
-
-fn changed(meta: &Metadata) -> (i64, i64) {
-    (meta.ctime(), meta.ctime_nsec())
 }
 
 /// What a message calls the user with this number.

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::digest::Digest;
 use crate::tar::{self, Owners};
 
-use super::doubt::Kind;
+use super::unchecked::Kind;
 use super::{Error, Result, Store, at, remove_all, sum};
 
 /// The end of the name of the file that keeps a tree's [`Others`].

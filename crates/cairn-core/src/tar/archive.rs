@@ -2,7 +2,7 @@
 
 use std::io::{self, Read};
 
-use super::reader::Records;
+use std::collections::BTreeMap;
 
 /// Most runs of data that one sparse file may have.
 const MAX_RUNS: usize = 1 << 20;
@@ -142,6 +142,9 @@ pub fn time(record: &[u8]) -> Option<(i64, i64)> {
     let nanoseconds = digits(format!("{part:0<9}").get(..9)?)?;
     Some((seconds.parse().ok()?, i64::try_from(nanoseconds).ok()?))
 }
+
+/// PAX records, and GNU's long names as if they were such.
+pub(super) type Records = BTreeMap<String, Vec<u8>>;
 
 #[cfg(test)]
 mod tests {

@@ -1,9 +1,8 @@
 //! Reading layers and archives that may come from anybody.
 
-use std::collections::BTreeMap;
 use std::io::{self, Read};
 
-use super::archive::{self, Sparse};
+use super::archive::{self, Records, Sparse};
 use super::rules::{Rules, lossy};
 use super::{BLOCK, Entry, Kind, OPAQUE, Violation, WHITEOUT, header};
 
@@ -27,7 +26,7 @@ pub enum Accept {
 pub enum ReadError {
     #[error("entry at byte {offset}: {problem}")]
     Header { offset: u64, problem: &'static str },
-    #[error("entry at byte {offset}: {field} {value:?} is no number that fits")]
+    #[error("entry at byte {offset}: {field} {value:?} is not a number that fits")]
     Number { offset: u64, field: &'static str, value: String },
     #[error("entry at byte {offset}: entries of type {kind:?} are not accepted")]
     Type { offset: u64, kind: char },
@@ -71,9 +70,6 @@ pub struct Reader<R: Read> {
 }
 
 type Block = [u8; BLOCK];
-
-/// PAX records, and GNU's long names as if they were such.
-pub(super) type Records = BTreeMap<String, Vec<u8>>;
 
 impl<R: Read> Reader<R> {
     pub fn new(source: R, accept: Accept) -> Reader<R> {
@@ -259,7 +255,7 @@ impl<R: Read> Reader<R> {
             }
         };
         if size != 0 && !matches!(kind, Kind::File { .. }) && self.accept != Accept::Archive {
-            return Err(self.problem("a size on something that is no file"));
+            return Err(self.problem("a size on something that is not a file"));
         }
         Ok(kind)
     }

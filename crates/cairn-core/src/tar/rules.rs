@@ -14,13 +14,13 @@ pub enum Violation {
     Order { path: String, last: String },
     #[error("{path}: comes twice")]
     Duplicate { path: String },
-    #[error("{path}: lies in something that is no directory of this layer")]
+    #[error("{path}: lies in something that is not a directory of this layer")]
     Parent { path: String },
     #[error("{path}: mode {mode:o} has bits beyond 7777")]
     Mode { path: String, mode: u32 },
-    #[error("{path}: {id} is no user or group id")]
+    #[error("{path}: {id} is not a user or group id")]
     Id { path: String, id: u64 },
-    #[error("{path}: hard link to {target}, which is no earlier file of this layer")]
+    #[error("{path}: hard link to {target}, which is not an earlier file of this layer")]
     Hardlink { path: String, target: String },
     #[error("{path}: a symbolic link to nothing, to a NUL byte, or to more than 4095 bytes")]
     Symlink { path: String },

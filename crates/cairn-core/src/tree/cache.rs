@@ -30,7 +30,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use crate::containerfile::Span;
 use crate::digest::{self, Digest};
 use crate::plan::{Needs, Source, parse_image};
-use crate::store::used;
+use crate::store::users;
 
 /// How long ago a change must be to be seen in the time stamps.
 pub const SETTLED: Duration = Duration::from_millis(50);
@@ -109,7 +109,7 @@ impl StatCache {
     /// told which tree uses it: `gc` keeps what that needs.
     pub fn write(self, path: &Path) -> io::Result<()> {
         if let (Some(home), Some(tree)) = (path.parent(), self.tree.get()) {
-            used::register(home, tree)?;
+            users::register(home, tree)?;
         }
         let fresh = self.fresh.into_inner().unwrap_or_default();
         if fresh == Entries::default() {

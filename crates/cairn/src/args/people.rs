@@ -66,7 +66,7 @@ pub enum KeyCommand {
     Add(KeyAdd),
 }
 
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 pub struct KeyAdd {
     /// The folder in trust/keys: lower-case letters, digits, `-`
     pub person: String,

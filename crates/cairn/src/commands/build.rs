@@ -1,15 +1,12 @@
 //! `cairn build`.
 
 use crate::args::{Build, Global, Names};
-use crate::commands::{finished, part};
+use crate::commands::{finished, stage};
 use crate::error::{Failure, Kind, Result};
 use crate::output::{Output, count, duration, milliseconds, print_json};
 use crate::project::Project;
 use crate::remote::{Farm, JOBS};
 use crate::session;
-// For the commands that still say `build::`.
-#[allow(unused_imports)]
-pub use crate::session::{engine, engine_on, failure, known, run, targets, tree};
 use crate::sources::StoreSources;
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine, Event};
@@ -23,7 +20,7 @@ use std::sync::Arc;
 pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     let (stages, packages): (Vec<_>, Vec<_>) = args.names.iter().cloned().partition(|n| n.contains(':'));
     if !stages.is_empty() {
-        part::check(args)?;
+        stage::check(args)?;
     }
     let mut engine = replaced(global, args, output)?;
     if args.elsewhere {
@@ -60,7 +57,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
             output.note(&recorded);
         }
     }
-    part::build(&engine, &stages, output)?;
+    stage::build(&engine, &stages, output)?;
     if args.names.is_empty() { session::whole(&engine.tree) } else { Ok(()) }
 }
 

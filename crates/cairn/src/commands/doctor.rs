@@ -7,7 +7,7 @@ use crate::project;
 use cairn_build::drivers::Foreign;
 use cairn_core::json::Value;
 use cairn_core::store::TempDir;
-use cairn_registry::fetch::debian;
+use cairn_fetch::fetch::debian;
 use cairn_sandbox::{Check, probe};
 use std::path::Path;
 

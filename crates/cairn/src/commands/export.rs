@@ -23,8 +23,7 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
     engine.imported = finished(global, &engine, &args.finished, targets, output)?;
     let built = session::run(&engine, targets)?;
     let built = built.iter().find(|b| b.record.name == name).expect("a target is among what was built");
-    let version = Some(built.record.version.as_str()).filter(|version| !version.is_empty());
-    let reference = format!("{name}:{}", version.unwrap_or("latest"));
+    let reference = format!("{name}:{}", layout::tag(&built.record.version));
     let registry = if args.local { layout::LOCAL } else { "" };
     let image = [(format!("{registry}{reference}"), built.record.image)];
     if to_pipe {

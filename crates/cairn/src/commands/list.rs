@@ -5,12 +5,11 @@ use crate::error::{Result, doing};
 use crate::output::{Output, count, duration, milliseconds, print_json, size, visible};
 use crate::session;
 use cairn_build::Engine;
-use cairn_build::digests::Entry;
+use cairn_core::digests::Entry;
 use cairn_core::json::Value;
 use cairn_core::layout;
+use cairn_core::tree::summary;
 use cairn_core::tree::{Name, Package};
-use std::fs::File;
-use std::io::{BufRead, BufReader};
 
 /// What a line is about.
 struct Listed<'a> {
@@ -65,21 +64,7 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
 fn look<'a>(engine: &'a Engine, name: &Name, built: bool) -> Result<Listed<'a>> {
     let package = &engine.tree.packages[name];
     let digests = engine.digests.lock().expect("no panic while it is held");
-    Ok(Listed { package, recorded: digests.get(name).cloned(), built, what: what(package)? })
-}
-
-/// `# zlib: DEFLATE` at the top of a definition says what it is.
-pub(super) fn what(package: &Package) -> Result<String> {
-    let path = package.dir.join(&package.containerfile.path);
-    let mut line = Vec::new();
-    File::open(&path)
-        .and_then(|file| BufReader::new(file).read_until(b'\n', &mut line))
-        .map_err(doing(format!("read {}", path.display())))?;
-    let line = String::from_utf8_lossy(&line);
-    let Some(text) = line.trim().strip_prefix('#') else { return Ok(String::new()) };
-    let (base, whole) = (package.name.base(), package.name.as_str());
-    let named = [base, whole].into_iter().find_map(|name| text.trim().strip_prefix(name)?.strip_prefix(':'));
-    Ok(named.unwrap_or(text).trim().to_owned())
+    Ok(Listed { package, recorded: digests.get(name).cloned(), built, what: summary(package)? })
 }
 
 fn version<'a>(listed: &'a Listed) -> &'a str {

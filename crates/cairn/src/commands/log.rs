@@ -1,7 +1,7 @@
 //! `cairn log NAME`: what the last build of a package printed, and where its time goes.
 
 use crate::args::{Global, Log};
-use crate::commands::part;
+use crate::commands::stage;
 use crate::error::{Failure, Result, doing, printing};
 use crate::output::{Output, print_json, visible};
 use crate::project::{self, Project};
@@ -23,7 +23,7 @@ const PAUSE: Duration = Duration::from_millis(300);
 
 pub fn run(global: &Global, args: &Log, output: Output) -> Result<()> {
     if args.times {
-        return part::times(global, &args.name, output);
+        return stage::times(global, &args.name, output);
     }
     let store = project::store(global)?;
     // Outside a tree there are only whole names, and nobody to ask whether they are right.
@@ -33,7 +33,7 @@ pub fn run(global: &Global, args: &Log, output: Output) -> Result<()> {
     let name: Name = match (named.parse(), &tree) {
         (Ok(name), _) => name,
         (Err(_), Some(tree)) => session::find(tree, named)?,
-        (Err(_), None) => project::name(named)?,
+        (Err(_), None) => crate::names::parse(named)?,
     };
     if stage.is_some() {
         return Err(Failure::usage("logs are kept for whole packages")

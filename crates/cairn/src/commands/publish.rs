@@ -1,13 +1,11 @@
 //! `cairn publish DIR`: finished images for others, as files that any web server hands out.
 
-mod known;
-
-pub use known::tags;
+pub use cairn_publish::metadata::tags;
 
 use crate::args::{Global, How, Names, Publish};
 use crate::commands::fetch::needed;
 use crate::commands::seeds;
-use crate::commands::trust::{self, Vouched};
+use crate::commands::trust::Context;
 use crate::error::{Failure, Result, doing};
 use crate::output::{Output, count, size};
 use crate::project::Project;
@@ -16,8 +14,9 @@ use cairn_build::{Built, Engine};
 use cairn_core::tree::Name;
 use cairn_publish::advisories::{self, Scanned};
 use cairn_publish::catalogue::{self, Site};
+use cairn_publish::metadata::{self, Known};
 use cairn_publish::{Folder, Upload, image, index};
-use known::Known;
+use cairn_sign::vouched::{Vouched, vouched};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -49,7 +48,8 @@ pub fn run(global: &Global, args: &Publish, output: Output) -> Result<()> {
     let repository = args.repository.clone().unwrap_or_default();
     // The path of the repository on its host: registries have it in every address.
     let prefix = repository.split_once('/').map_or("", |(_, path)| path);
-    let vouched = trust::vouched(global, &project, &engine.store)?;
+    let context = Context::open(global)?;
+    let vouched = vouched(&context.judge(), &context.subjects)?;
     let mut opaque = seeds::lines(&engine.tree, &here)?;
     let folder = Folder::open(&args.dir).map_err(doing("publish"))?;
     let mut absent = 0;
@@ -65,7 +65,7 @@ pub fn run(global: &Global, args: &Publish, output: Output) -> Result<()> {
         let upload = Upload {
             name,
             manifest: finished[name].record.image,
-            tags: known::tags(&finished[name].record.version),
+            tags: metadata::tags(&finished[name].record.version),
             votes: said.votes.clone(),
             referrers: known.referrers(),
         };
@@ -75,7 +75,8 @@ pub fn run(global: &Global, args: &Publish, output: Output) -> Result<()> {
         scanned.push(Scanned { name: name.clone(), image: upload.manifest, components: known.components() });
         published.push(one);
     }
-    let (state, day) = known::commit(&project).unwrap_or((String::new(), "1970-01-01T00:00:00Z".to_owned()));
+    let (state, day) =
+        metadata::commit(&project.root).unwrap_or((String::new(), "1970-01-01T00:00:00Z".to_owned()));
     advisories::write(&folder, &repository, &day, &scanned).map_err(doing("write what is fixed"))?;
     let site = Site { repository, state };
     catalogue::write(&folder, &site, &entries).map_err(doing("write the catalogue"))?;

@@ -2,8 +2,6 @@
 //! kind of login, and sends only the layers that the registry lacks. Where a tag has an image for another
 //! platform already, it gets an index of both.
 
-mod platforms;
-
 use crate::args::{Global, How, Push};
 use crate::commands::publish::{Finished, finished, tags};
 use crate::error::{Failure, Result, doing};
@@ -14,6 +12,7 @@ use cairn_core::image::{MANIFEST_TYPE, MAX_DOCUMENT};
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::store::Store;
+use cairn_publish::platforms;
 use std::path::Path;
 use std::process::Command;
 use std::{fs, io};

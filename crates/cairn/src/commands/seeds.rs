@@ -14,6 +14,7 @@ use cairn_core::digest::Digest;
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::plan::ImageRef;
+use cairn_core::text::is_text;
 use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
 #[cfg(feature = "whole")]
 use std::collections::BTreeMap;
@@ -132,12 +133,6 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
     }
     found.extend(installed(package)?);
     Ok(found)
-}
-
-/// Readable by a person: UTF-8 without control characters but tab and line ends.
-pub(super) fn is_text(bytes: &[u8]) -> bool {
-    std::str::from_utf8(bytes)
-        .is_ok_and(|t| !t.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t' | '\r')))
 }
 
 /// The opaque files of a package's sources that get into its image, and its starting compilers.

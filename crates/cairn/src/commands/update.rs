@@ -1,25 +1,19 @@
-//! `cairn update`: Debian's fixes and newer versions, and the lines that change ([`look`]).
-
-mod edit;
-mod look;
+//! `cairn update`: Debian's fixes and newer versions, and the lines that change.
 
 use crate::args::{Global, Update};
-use crate::commands::new::locked;
 use crate::error::{Failure, Result, doing};
 use crate::output::{Output, print_json};
 use crate::project::{self, Project};
 use crate::session;
 use crate::sources::{self, StoreSources};
-use cairn_build::Sources as _;
 use cairn_core::json::Value;
-use cairn_core::store::Store;
 use cairn_core::text::visible_line;
 use cairn_core::tree::{Package, RECIPE};
-use cairn_registry::index::{self, Index};
-use edit::{Change, Edit};
-use look::{Newer, look};
+use cairn_fetch::index::{self, Index};
+use cairn_packaging::update::edit::{self, Change};
+use cairn_packaging::update::lookup::{Newer, look};
+use cairn_packaging::update::{arrives, relock};
 use std::fs;
-use std::path::Path;
 use std::sync::Arc;
 use std::time::{SystemTime, UNIX_EPOCH};
 
@@ -29,7 +23,11 @@ pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
     let tree = session::tree(&project, &store)?;
     if let Some(file) = &args.lock {
         let names = session::targets(&tree, &args.packages)?;
-        return names.iter().try_for_each(|name| relock(&tree.packages[name], file, &store, output));
+        for name in &names {
+            let (files, changed) = relock(&tree.packages[name], file, &store, &mut |url| output.note(url))?;
+            println!("{name} {files} files, {changed} lines changed");
+        }
+        return Ok(());
     }
     let index = Index::open(&store.home().join("apt")).map_err(|error| match &error {
         index::Error::NoIndex { fix, .. } => Failure::failed(error.to_string()).hint(fix),
@@ -46,7 +44,7 @@ pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
     }
     for name in names {
         let package = &tree.packages[&name];
-        let found = look(&index, package, &mirrors)?;
+        let found = look(&index, package, &sources::mirrors(&mirrors)?)?;
         found.notes.iter().for_each(|note| output.note(&format!("{name}: {note}")));
         // What mends the version in use comes first; one edit at a time can be written.
         let fixes = found.fixes.map(|newer| (newer, true));
@@ -82,29 +80,6 @@ pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
         (_, false) => "To change the definitions: cairn update --write [GROUP/NAME]".to_owned(),
     });
     Ok(())
-}
-
-/// Writes a list that `cairn new` made of a lock file once more.
-fn relock(package: &Package, file: &Path, store: &Store, output: Output) -> Result<()> {
-    let path = package.dir.join(RECIPE);
-    let old = fs::read_to_string(&path).map_err(doing(format!("read {}", path.display())))?;
-    if !old.lines().next().is_some_and(|line| line.contains("writes this list again")) {
-        let what = format!("{} was not made of a lock file", package.name);
-        return Err(Failure::usage(what).hint(format!("cairn new crates/NAME {}", file.display())));
-    }
-    let list = locked::list(&package.name, file, store, &mut |location| output.note(location))?;
-    let changed = list.recipe.lines().filter(|line| !old.lines().any(|had| had == *line)).count();
-    fs::write(&path, &list.recipe).map_err(doing(format!("write {}", path.display())))?;
-    println!("{} {} files, {changed} lines changed", package.name, list.count);
-    Ok(())
-}
-
-/// Debian's index also lists files that its mirrors no longer have: only what can be
-/// downloaded gets into a definition.
-fn arrives(sources: &StoreSources, edit: &Edit) -> std::result::Result<(), String> {
-    let (digest, place) = &edit.new;
-    let place = place.parse().map_err(|e| format!("{place} is not an address: expected {e}"))?;
-    sources.fetch(&place, digest, &mut |_, _| {}).map(drop).map_err(|e| e.to_string())
 }
 
 /// When an archive that is saved once a day has all that the index lists now.

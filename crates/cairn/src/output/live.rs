@@ -7,7 +7,7 @@
 //!   1 of 9 packages · about 11 m 40 s left · Ctrl-C is safe, the next run continues
 //! ```
 
-use super::prospect::{Prospect, Tasks};
+use super::estimate::{Prospect, Tasks};
 use super::{duration, size, visible};
 use cairn_build::Progress;
 use cairn_build::progress::{Event, Step};

@@ -1,6 +1,6 @@
 //! One line for each thing that happened: for logs, pipes and continuous integration.
 
-use super::prospect::Prospect;
+use super::estimate::Prospect;
 use super::{count, duration, size, visible};
 use cairn_build::Progress;
 use cairn_build::progress::Event;

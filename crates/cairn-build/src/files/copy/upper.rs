@@ -35,7 +35,7 @@ pub enum WriteError {
     Directory(String),
     #[error("/{0} is a directory that was replaced by a file, and cannot become a directory again")]
     Again(String),
-    #[error("/{0} is a hard link to /{1}, which is no file of the same archive")]
+    #[error("/{0} is a hard link to /{1}, which is not a file of the same archive")]
     LinkTarget(String, String),
     #[error("{0}")]
     Io(#[from] io::Error),

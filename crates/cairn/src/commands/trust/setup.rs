@@ -1,23 +1,20 @@
 //! `cairn policy setup NAME`: a team's first policy. Everybody types the same line until it is in force;
 //! each time it takes the step that is due, and says who is next.
 
-use super::key::{self, output_of};
-use super::{load, now, policy, write_whole};
-use crate::args::{Global, KeyAdd, PolicyPropose, PolicySign, Setup};
+use super::{load, now};
+use crate::args::{Global, Setup};
 use crate::error::{Failure, Result, doing};
 use crate::output::Output;
 use crate::project::Project;
+use cairn_core::atomic::write_whole;
+use cairn_sign::key::{self, NewKey, own_key};
+use cairn_sign::policy::{self, first_policy, has_signed, is_current};
 use cairn_trust::date::{self, DAY};
-use cairn_trust::folder::{TrustFiles, read_root, root_folder, root_versions, signature_names};
+use cairn_trust::folder::{TrustFiles, read_root, root_versions};
 use cairn_trust::people::{People, Role};
 use cairn_trust::policy::Policy;
 use std::collections::BTreeSet;
 use std::io::{self, IsTerminal, Write};
-use std::path::PathBuf;
-use std::process::Command;
-
-/// How the policy begins, with an explanation of each line in docs/trust.md.
-const EXAMPLE: &str = include_str!("../../../../../docs/policy.toml");
 
 /// After that somebody has to look at the list of people anyway.
 const KEY_DAYS: i64 = 2 * 365;
@@ -35,13 +32,13 @@ pub fn run(global: &Global, project: &Project, args: &Setup, output: Output) -> 
         return pass_on(output);
     }
     let mut versions = root_versions(&project.root).map_err(doing("read trust/root"))?;
-    if !is_current(project, &files, versions.last().copied())? {
+    if !is_current(&project.root, &files, versions.last().copied())? {
         propose(project, args, &people, versions.last().copied(), output)?;
         versions = root_versions(&project.root).map_err(doing("read trust/root"))?;
     }
     let newest = versions.last().copied().unwrap_or(1);
-    if !has_signed(project, newest, me)? {
-        policy::sign(project, &PolicySign { person: me.clone(), ssh_key: None }, output.silent())?;
+    if !has_signed(&project.root, newest, me)? {
+        policy::sign(&project.root, me, None, now()?, &output.silent())?;
         println!("{me} signed root {newest}");
     }
     if let Err(failure) = load(global, project) {
@@ -60,19 +57,6 @@ fn pass_on(output: Output) -> Result<()> {
     Ok(())
 }
 
-/// Whether the newest root document is about the files as they are.
-fn is_current(project: &Project, files: &TrustFiles, newest: Option<i64>) -> Result<bool> {
-    let Some(newest) = newest else { return Ok(false) };
-    let (root, _) = read_root(&project.root, newest).map_err(doing("read the root document"))?;
-    Ok(files.check(&root).is_ok())
-}
-
-fn has_signed(project: &Project, version: i64, person: &str) -> Result<bool> {
-    let folder = root_folder(&project.root, version);
-    let names = signature_names(&folder).map_err(doing("read the root's signatures"))?;
-    Ok(names.iter().any(|name| name.split('.').next() == Some(person)))
-}
-
 /// The next root document: most of the people must agree to the one after it.
 fn propose(
     project: &Project,
@@ -88,7 +72,7 @@ fn propose(
         let text = first_policy(&args.repository, organisations.len());
         // What could not be loaded again is not written.
         Policy::parse(&text, people)
-            .map_err(|e| Failure::usage("this would be no good policy").because(&e))?;
+            .map_err(|e| Failure::usage("this would not be a valid policy").because(&e))?;
         write_whole(&path, text.as_bytes())?;
     }
     let before = last.and_then(|version| read_root(&project.root, version).ok());
@@ -96,26 +80,8 @@ fn propose(
         Some((root, _)) => u32::try_from(root.threshold).unwrap_or(u32::MAX),
         None => args.people / 2 + 1,
     };
-    policy::propose(project, &PolicyPropose { threshold, days: 365 }, output.silent())
-}
-
-/// The example, with the one rule that a small team can keep.
-fn first_policy(repository: &str, organisations: usize) -> String {
-    let (head, _) = EXAMPLE.split_once("[groups.default]").unwrap_or((EXAMPLE, ""));
-    let head: String =
-        head.lines().skip_while(|line| line.starts_with('#')).fold(String::new(), |text, line| {
-            let line = if line.starts_with("repository = ") {
-                format!("repository = \"{repository}\"")
-            } else {
-                line.to_owned()
-            };
-            text + &line + "\n"
-        });
-    format!(
-        "# Who must vouch for an image. docs/trust.md says what each line means.\n{head}[groups.default]\n\
-         maintainers = 1\nreviewers = 1\nreproducers = 2\norganisations = {}\n",
-        organisations.clamp(1, 2)
-    )
+    println!("root {}", policy::propose(&project.root, threshold, 365, now()?, &output.silent())?);
+    Ok(())
 }
 
 /// Writes the person's public key and roles.
@@ -129,7 +95,7 @@ fn join(project: &Project, args: &Setup, output: Output) -> Result<()> {
         None => ask("Your organisation, in one word (its people count as one): ")?,
     };
     let roles = ["maintainer", "reviewer", "reproducer", "root"].map(str::to_owned).to_vec();
-    let key = KeyAdd {
+    let key = NewKey {
         person: args.person.clone(),
         gpg,
         ssh,
@@ -138,26 +104,7 @@ fn join(project: &Project, args: &Setup, output: Output) -> Result<()> {
         roles,
         not_after: date::show(now()? + KEY_DAYS * DAY),
     };
-    key::add(project, &key, output.silent())
-}
-
-/// The only secret key that gpg has, or else the usual SSH key.
-fn own_key() -> Result<(Option<String>, Option<PathBuf>)> {
-    let listed = output_of(Command::new("gpg").args(["--batch", "--with-colons", "--list-secret-keys"]));
-    let listed = String::from_utf8_lossy(&listed.unwrap_or_default()).into_owned();
-    let after_sec = listed.split("\nsec:").flat_map(|key| key.lines().find(|line| line.starts_with("fpr:")));
-    let keys: Vec<&str> = after_sec.filter_map(|line| line.split(':').nth(9)).collect();
-    let ssh = std::env::home_dir().map(|home| home.join(".ssh/id_ed25519.pub")).filter(|path| path.exists());
-    match (&keys[..], ssh) {
-        ([one], _) => Ok((Some((*one).to_owned()), None)),
-        ([], Some(ssh)) => Ok((None, Some(ssh))),
-        ([], None) => Err(Failure::usage("you have no key to sign with")
-            .hint("gpg --quick-generate-key 'Your Name <you@example.org>' ed25519 sign")),
-        (keys, _) => {
-            let failure = Failure::usage("gpg has several secret keys: which one is yours for this?");
-            Err(keys.iter().fold(failure, |failure, key| failure.hint(format!("--gpg {key}"))))
-        }
-    }
+    key::add(&project.root, &key, now()?, &output.silent())
 }
 
 fn ask(question: &str) -> Result<String> {

@@ -3,35 +3,31 @@
 //! Policy, people, votes, diversity, disagreements, freshness, and then every byte that
 //! is here. The answer names who vouches, or what is missing.
 
-use super::judge::Judge;
-use super::subject::{self, Subject};
-use super::unsigned;
+use super::Context;
 use crate::args::{Global, Verify};
 use crate::error::{Failure, Kind, Result};
 use crate::output::Output;
-use crate::project::{self, Project};
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
-use cairn_core::layout;
-use cairn_core::store::Store;
 use cairn_core::text::visible_line;
 use cairn_trust::date;
+use cairn_trust::near_miss;
 use cairn_trust::quorum::{Tally, Verified};
+use cairn_trust::subject::{self, Subject};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub fn run(global: &Global, args: &Verify, output: Output) -> Result<()> {
-    let project = Project::find(global)?;
-    let judge = Judge::open(global, &project)?;
-    let store = project::store(global)?;
-    let subjects = wanted(&project, &store, args)?;
+    let context = Context::open(global)?;
+    let judge = context.judge()?;
+    let subjects = wanted(&context, args)?;
     let mut refused = Vec::new();
     for subject in &subjects {
-        let mut judged = judge.judge(subject);
+        let mut judged = judge.subject(subject);
         if let Err(failure) = &mut judged {
-            let why = unsigned::why(&project, &store, subject)?;
+            let why = near_miss::why(&context.project.root, &context.tree.packages[&subject.name], subject);
             failure.causes.splice(0..0, why);
         }
-        let judged = judged.and_then(|verified| Ok((bytes(&store, subject)?, verified)));
+        let judged = judged.and_then(|verified| Ok((subject::rehash(&context.store, subject)?, verified)));
         match &judged {
             Ok((here, verified)) => show(subject, Ok((verified, *here)), output),
             Err(failure) => show(subject, Err(failure), output),
@@ -51,7 +47,7 @@ pub fn run(global: &Global, args: &Verify, output: Output) -> Result<()> {
 }
 
 /// `NAME`, `NAME@sha256:…`, or everything that has a digest.
-fn wanted(project: &Project, store: &Store, args: &Verify) -> Result<Vec<Subject>> {
+fn wanted(context: &Context, args: &Verify) -> Result<Vec<Subject>> {
     let mut asked: BTreeMap<_, Option<Digest>> = BTreeMap::new();
     for text in &args.images {
         let (name, digest) = match text.split_once('@') {
@@ -61,10 +57,10 @@ fn wanted(project: &Project, store: &Store, args: &Verify) -> Result<Vec<Subject
             }
             None => (text.as_str(), None),
         };
-        asked.insert(project::name(name)?, digest);
+        asked.insert(crate::session::find(&context.tree, name)?, digest);
     }
     let names: Vec<_> = asked.keys().cloned().collect();
-    let mut subjects = subject::chosen(project, store, &names)?;
+    let mut subjects = subject::chosen(&context.subjects, &names)?;
     for subject in &mut subjects {
         if let Some(Some(digest)) = asked.get(&subject.name) {
             subject.image = Some(*digest);
@@ -74,21 +70,6 @@ fn wanted(project: &Project, store: &Store, args: &Verify) -> Result<Vec<Subject
         subjects.retain(|s| s.image.is_some());
     }
     Ok(subjects)
-}
-
-/// Re-hashes the image if it is here; gives whether it is.
-fn bytes(store: &Store, subject: &Subject) -> Result<bool> {
-    let Some(manifest) = subject.image.filter(|d| store.has_blob(d)) else { return Ok(false) };
-    let damaged = |e: &dyn std::error::Error| {
-        Failure::new(Kind::Untrusted, subject.name.to_string())
-            .cause("its bytes in the store are not right")
-            .because(e)
-    };
-    let image = layout::image(store, &manifest).map_err(|e| damaged(&e))?;
-    for layer in &image.layers {
-        store.copy_blob(&layer.digest, std::io::sink()).map_err(|e| damaged(&e))?;
-    }
-    Ok(true)
 }
 
 fn show(subject: &Subject, judged: std::result::Result<(&Verified, bool), &Failure>, output: Output) {

@@ -1,0 +1,245 @@
+//! What builds packages: its options, its store, its tree.
+//!
+//! ```no_run
+//! # use std::{path::Path, sync::Arc};
+//! # use cairn_build::{Engine, Options};
+//! # use cairn_core::{store::Store, tree::Tree};
+//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
+//! let store = Arc::new(Store::open(Path::new("/var/cache/cairn"))?);
+//! let tree = Arc::new(Tree::load(Path::new("packages"))?);
+//! let mut engine = Engine::new(store, tree, Options::default());
+//! engine.load_digests(Path::new("digests"))?;
+//! for built in engine.build(&["core/zlib".parse()?])? {
+//!     println!("{} {}", built.record.image, built.record.name);
+//! }
+//! # Ok(())
+//! # }
+//! ```
+
+mod attempt;
+mod build;
+mod context;
+mod copies;
+mod finished;
+pub mod logs;
+mod order;
+mod package;
+mod part;
+pub mod pulled;
+pub mod record;
+pub mod reproduced;
+pub mod request;
+mod run;
+mod schedule;
+mod shell;
+mod stage;
+pub mod workers;
+mod worklist;
+
+use std::collections::{BTreeMap, HashMap};
+use std::fs::File;
+use std::path::Path;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex, OnceLock};
+
+use cairn_core::digest::Digest;
+use cairn_core::image::{self, Image};
+use cairn_core::json;
+use cairn_core::store::Store;
+use cairn_core::tree::{Name, Tree};
+
+use crate::chain::Trees;
+use crate::drivers::Foreign;
+use crate::error::Error;
+use crate::progress::{Progress, Silent};
+use crate::record::BuildRecord;
+use crate::request::Circumstances;
+use crate::sources::{NoSources, Sources};
+use cairn_core::digests::Digests;
+use workers::Workers;
+
+pub use attempt::Attempt;
+pub use part::Part;
+use pulled::Alone;
+pub use shell::{Shell, ShellEnd, Streams};
+pub use stage::StepTime;
+
+/// How a build is done. None of it reaches a result.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// Packages built at once.
+    pub jobs: usize,
+    /// What commands see of the machine.
+    pub circumstances: Circumstances,
+    /// Commands also see the processors that no other package uses: the last large one gets them all.
+    pub idle_cpus: bool,
+    /// Does everything again, whatever the store knows; the results replace what it
+    /// knew.
+    pub no_cache: bool,
+    /// Runs tests again, whatever the store knows of them.
+    pub retest: bool,
+    /// Records what is built instead of comparing it.
+    pub update: bool,
+    /// Lets another engine build, instead of the one in here.
+    pub foreign: Option<Foreign>,
+    /// Files of a package's own directory keep the permissions they have on disk, as
+    /// stock engines do it. Otherwise only whether a file is executable counts, which
+    /// is what a definition digest knows: the rest depends on who checked it out.
+    pub exact_modes: bool,
+}
+
+impl Default for Options {
+    fn default() -> Self {
+        Self {
+            jobs: 1,
+            circumstances: Circumstances::default(),
+            idle_cpus: false,
+            no_cache: false,
+            retest: false,
+            update: false,
+            foreign: None,
+            exact_modes: false,
+        }
+    }
+}
+
+/// Builds the packages of one tree into one store.
+pub struct Engine {
+    /// Where everything is kept.
+    pub store: Arc<Store>,
+    /// The packages.
+    pub tree: Arc<Tree>,
+    /// How.
+    pub options: Options,
+    /// Where `ADD --checksum` gets its bytes.
+    pub sources: Arc<dyn Sources>,
+    /// Other machines that build packages, instead of this one.
+    pub workers: Option<Arc<dyn Workers>>,
+    /// Who is told.
+    pub progress: Arc<dyn Progress>,
+    /// What results are compared with.
+    pub digests: Mutex<Digests>,
+    /// Finished images that somebody else built and that the caller has found reason to
+    /// use. Neither they nor what only they need is built.
+    pub imported: BTreeMap<Name, BuildRecord>,
+    alone: OnceLock<BTreeMap<Name, Alone>>,
+    trees: Trees,
+    images: Mutex<HashMap<Digest, Arc<Image>>>,
+    /// Packages being built now.
+    busy: AtomicUsize,
+    looked: Mutex<Option<Looked>>,
+}
+
+/// What [`Engine::unfinished`] has just found, for the build that follows: packages in order, and what is done.
+type Looked = (Vec<Name>, Vec<Option<Arc<Built>>>);
+
+/// A finished package.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Built {
+    /// What it is: name, version, definition, image, layers.
+    pub record: BuildRecord,
+    /// It was there already.
+    pub cached: bool,
+    /// How long it took now.
+    pub seconds: f64,
+    /// How long its steps took in sum, whenever they were executed; 0 if it was there
+    /// already.
+    pub steps: f64,
+}
+
+/// A package that is being built, for as long as this lives.
+struct Busy<'a>(&'a AtomicUsize);
+
+impl Drop for Busy<'_> {
+    fn drop(&mut self) {
+        self.0.fetch_sub(1, Ordering::Relaxed);
+    }
+}
+
+impl Engine {
+    fn busy(&self) -> Busy<'_> {
+        self.busy.fetch_add(1, Ordering::Relaxed);
+        Busy(&self.busy)
+    }
+
+    /// What a command sees that starts now.
+    fn circumstances(&self) -> Circumstances {
+        let mut now = self.options.circumstances.clone();
+        if self.options.idle_cpus {
+            let all = std::thread::available_parallelism().map_or(1, usize::from);
+            let share = all / self.busy.load(Ordering::Relaxed).max(1);
+            // More than the sandbox can show is more than any build uses.
+            now.cpus = now.cpus.max(u32::try_from(share.min(1024)).unwrap_or(1));
+        }
+        now
+    }
+}
+
+impl Engine {
+    /// An engine without sources, silent, that compares with nothing.
+    pub fn new(store: Arc<Store>, tree: Arc<Tree>, options: Options) -> Self {
+        Self {
+            trees: Trees::new(store.clone()),
+            store,
+            tree,
+            options,
+            sources: Arc::new(NoSources),
+            workers: None,
+            progress: Arc::new(Silent),
+            digests: Mutex::new(Digests::default()),
+            imported: BTreeMap::new(),
+            alone: OnceLock::new(),
+            images: Mutex::new(HashMap::new()),
+            busy: AtomicUsize::new(0),
+            looked: Mutex::new(None),
+        }
+    }
+
+    /// Compares results with (or, with [`Options::update`], records them in) `folder`.
+    pub fn load_digests(&mut self, folder: &Path) -> Result<(), Error> {
+        self.digests = Mutex::new(Digests::load(folder)?);
+        Ok(())
+    }
+
+    /// The image with this manifest digest.
+    pub fn image(&self, manifest: &Digest) -> Result<Arc<Image>, Error> {
+        let known = || self.images.lock().expect("no panic while it is held");
+        if let Some(image) = known().get(manifest) {
+            return Ok(image.clone());
+        }
+        let limit = image::MAX_DOCUMENT as u64;
+        let document = self.store.read_blob_small(manifest, limit)?;
+        // Only to find the config: what is found is checked by `read`.
+        let config = json::Value::parse(&document)
+            .ok()
+            .and_then(|value| value.get("config")?.get("digest")?.as_str()?.parse().ok())
+            .unwrap_or(*manifest);
+        let config = self.store.read_blob_small(&config, limit)?;
+        let image =
+            image::read(&document, &config).map_err(|source| Error::BadImage { image: *manifest, source })?;
+        let image = Arc::new(image);
+        known().insert(*manifest, image.clone());
+        Ok(image)
+    }
+
+    /// How many seconds `what`, a package (`core/zlib`) or one of its stages
+    /// (`core/zlib:build`), took here from nothing.
+    pub fn estimate(&self, what: &str) -> Option<f64> {
+        let bytes = self.store.get_step(&estimate_key(what)).ok()??;
+        std::str::from_utf8(&bytes).ok()?.parse().ok()
+    }
+}
+
+fn estimate_key(what: &str) -> Digest {
+    let mut key = crate::steps::Key::new("estimate");
+    key.text(what);
+    key.finish()
+}
+
+/// Whether another process holds the exclusive lock `name` right now.
+fn is_locked(store: &Store, name: &str) -> bool {
+    use rustix::fs::{FlockOperation, flock};
+    File::open(store.home().join("locks").join(name)).is_ok_and(|file| {
+        matches!(flock(&file, FlockOperation::NonBlockingLockExclusive), Err(rustix::io::Errno::WOULDBLOCK))
+    })
+}

@@ -1,5 +1,0 @@
-//! Building again, and what two images differ in.
-
-pub mod diff;
-pub mod listing;
-pub mod reproduce;

@@ -1,0 +1,13 @@
+//! How a library tells the user what it does, without printing.
+
+/// Receives messages while an operation runs.
+pub trait Report {
+    /// Progress or a remark, for standard error.
+    fn note(&self, text: &str);
+}
+
+impl<F: Fn(&str)> Report for F {
+    fn note(&self, text: &str) {
+        self(text);
+    }
+}

@@ -1,0 +1,319 @@
+//! Sources by hash, from whichever place has them.
+//!
+//! A definition says `ADD --checksum=sha256:… LOCATION`. The hash is the identity,
+//! the location only a hint, so a source is looked for in this order:
+//!
+//! 1. the user's folders (`CAIRN_SOURCES`, colon-separated): a file named by the hash or
+//!    by the last part of the location; if the folder is an address, by the hash;
+//! 2. the location itself: an `http(s)` URL, or `${DEBIAN_MIRROR}/pool/…`, which the
+//!    machine's own apt resolves ([`debian`]), or that of another registry ([`clients`]);
+//! 3. the table `mirrors.tsv` ([`mirrors`]): more locations for the same hash, then archives
+//!    that keep what Debian's mirrors delete, then published folders.
+//!
+//! Bytes are written to `NAME.part` beside the final name and hashed on the way. Only
+//! when the hash is right is the file synced and renamed; otherwise it is deleted and
+//! the next place is tried. An interrupted HTTP download keeps its `.part` file and
+//! goes on from there next time. One writer per source is the caller's promise (the
+//! store's lock); a reader never sees a half-written file.
+
+mod clients;
+pub mod debian;
+mod error;
+mod history;
+mod http;
+pub mod mirrors;
+mod proxy;
+mod public_address;
+mod retry_after;
+#[cfg(feature = "https")]
+mod roots;
+
+use cairn_core::digest::{self, Digest};
+use cairn_core::plan::{DEBIAN_MIRROR, Registry};
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+
+use clients::Found;
+pub use error::{Attempt, AttemptError, FetchError};
+use http::Named;
+pub use mirrors::Mirrors;
+
+/// How far a download has come: bytes so far and, when the server said so, in all.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Progress {
+    /// Bytes on disk, those of an earlier, interrupted attempt included.
+    pub bytes: u64,
+    /// The final size, if known.
+    pub total: Option<u64>,
+}
+
+/// Called now and then (at most every 64 KiB or quarter second) during a download.
+pub type OnProgress<'a> = &'a mut dyn FnMut(Progress);
+
+/// Knows the places; holds no state that could change a result.
+#[derive(Debug, Default)]
+pub struct Fetcher {
+    /// The user's folders, searched first; one may be the address of a published one.
+    pub folders: Vec<PathBuf>,
+    /// More places.
+    pub mirrors: Mirrors,
+    /// The base URL for `${DEBIAN_MIRROR}`; `None` asks apt.
+    pub debian_mirror: Option<String>,
+    /// Base URLs for other registries; without one their client is asked.
+    pub registries: BTreeMap<Registry, String>,
+    /// The package tree, whose history has the sources below `${TREE_MIRROR}`.
+    pub tree: PathBuf,
+    /// Made for the first download, since a build with nothing to fetch has no time for it.
+    http: OnceLock<http::Client>,
+}
+
+impl Fetcher {
+    /// A fetcher that searches `folders`, then the definition's location, then `mirrors`.
+    pub fn new(folders: Vec<PathBuf>, mirrors: Mirrors, debian_mirror: Option<String>) -> Self {
+        Fetcher { folders, mirrors, debian_mirror, ..Fetcher::default() }
+    }
+
+    /// Brings the bytes with `checksum` to `into`. On any failure nothing is at `into`.
+    pub fn fetch(
+        &self,
+        location: &str,
+        checksum: &Digest,
+        into: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), FetchError> {
+        let part = part_path(into);
+        let mut attempts = Vec::new();
+        for place in self.places(location, checksum) {
+            match self.attempt(&place, checksum, &part, progress) {
+                Ok(()) => match publish(&part, into) {
+                    Ok(()) => return Ok(()),
+                    Err(error) => attempts.push(Attempt { place: place.to_string(), error: error.into() }),
+                },
+                Err(error) => attempts.push(Attempt { place: place.to_string(), error }),
+            }
+        }
+        Err(FetchError { location: location.to_owned(), checksum: *checksum, attempts })
+    }
+
+    /// Every place that may have a source, in order, each once.
+    fn places(&self, location: &str, checksum: &Digest) -> Vec<Place> {
+        let by_hash = |base: &str| format!("{}/{}", base.trim_end_matches('/'), checksum.hex());
+        let mut places = Vec::new();
+        for folder in &self.folders {
+            match folder.to_str().filter(|folder| is_http(folder)) {
+                Some(base) => places.push(Place::Http(by_hash(base), Named::ByUser)),
+                None => {
+                    let files =
+                        [checksum.hex(), file_name(location).to_owned()].map(|name| folder.join(name));
+                    places.extend(files.into_iter().filter(|file| file.is_file()).map(Place::File));
+                }
+            }
+        }
+        places.push(Place::parse(location, Named::ByDefinition));
+        let more: Vec<&str> = self.mirrors.locations(checksum).collect();
+        places.extend(more.iter().map(|location| Place::parse(location, Named::ByUser)));
+        let pool = std::iter::once(location).chain(more).find_map(debian::pool_path);
+        let kept = self.mirrors.debian.iter().zip(pool.into_iter().cycle());
+        places.extend(kept.map(|(base, path)| Place::parse(&debian::address(base, path), Named::ByUser)));
+        places.extend(self.mirrors.folders.iter().map(|base| Place::parse(&by_hash(base), Named::ByUser)));
+        let mut seen = Vec::new();
+        places.retain(|place| {
+            !seen.contains(place) && {
+                seen.push(place.clone());
+                true
+            }
+        });
+        places
+    }
+
+    fn attempt(
+        &self,
+        place: &Place,
+        checksum: &Digest,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        let resumed = part.exists();
+        self.bring(place, checksum, part, progress)?;
+        match check(part, checksum) {
+            // The earlier bytes may be the wrong ones: once more, without them.
+            Err(AttemptError::WrongHash { .. }) if resumed => {
+                self.bring(place, checksum, part, progress)?;
+                check(part, checksum)
+            }
+            result => result,
+        }
+    }
+
+    fn bring(
+        &self,
+        place: &Place,
+        checksum: &Digest,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        match place {
+            Place::File(path) => Ok(copy_file(path, part)?),
+            Place::Http(url, named) => self.http().download(url, *named, part, progress),
+            Place::Debian(path) => self.debian(path, checksum, part, progress),
+            Place::Registry(registry, path) => self.registry(*registry, path, part, progress),
+            Place::Unknown(_) => Err(AttemptError::UnknownScheme),
+        }
+    }
+
+    fn debian(
+        &self,
+        path: &str,
+        checksum: &Digest,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        match &self.debian_mirror {
+            Some(base) => self.below(DEBIAN_MIRROR, base, path, part, progress),
+            None => debian::download(path, checksum, part, progress),
+        }
+    }
+
+    fn registry(
+        &self,
+        registry: Registry,
+        path: &str,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        if let Some(base) = self.registries.get(&registry) {
+            return self.below(registry.argument(), base, path, part, progress);
+        }
+        match clients::find(registry, path)? {
+            Found::File(file) => Ok(copy_file(&file, part)?),
+            Found::Commit(commit) => history::archive(&self.tree, &commit, part),
+            Found::Address(url) => self.http().download(&url, Named::ByUser, part, progress),
+        }
+    }
+
+    /// From a base that the user has set in `variable`.
+    fn below(
+        &self,
+        variable: &'static str,
+        base: &str,
+        path: &str,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        match Place::parse(&debian::address(base, path), Named::ByUser) {
+            Place::Http(url, named) => self.http().download(&url, named, part, progress),
+            Place::File(path) => Ok(copy_file(&path, part)?),
+            _ => Err(AttemptError::Mirror(variable, base.to_owned())),
+        }
+    }
+
+    fn http(&self) -> &http::Client {
+        self.http.get_or_init(http::Client::default)
+    }
+}
+
+/// One place to look in.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum Place {
+    File(PathBuf),
+    Http(String, Named),
+    /// A path below a Debian mirror's base, `pool/…`.
+    Debian(String),
+    /// A path below another registry's base.
+    Registry(Registry, String),
+    Unknown(String),
+}
+
+impl Place {
+    fn parse(location: &str, named: Named) -> Place {
+        if let Some(path) =
+            debian::pool_path(location).filter(|path| !path.split('/').any(|part| part == ".."))
+        {
+            Place::Debian(path.to_owned())
+        } else if let Some((registry, path)) = Registry::split(location) {
+            Place::Registry(registry, path.trim_start_matches('/').to_owned())
+        } else if is_http(location) {
+            Place::Http(location.to_owned(), named)
+        } else if let Some(path) = location.strip_prefix("file:") {
+            // `file:///srv/x` is the same as `file:/srv/x`.
+            Place::File(PathBuf::from(path.strip_prefix("//").unwrap_or(path)))
+        } else {
+            Place::Unknown(location.to_owned())
+        }
+    }
+}
+
+fn is_http(location: &str) -> bool {
+    location.starts_with("http://") || location.starts_with("https://")
+}
+
+impl std::fmt::Display for Place {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Place::File(path) => write!(f, "{}", path.display()),
+            Place::Http(url, _) => f.write_str(url),
+            Place::Debian(path) => f.write_str(&debian::address(debian::VARIABLE, path)),
+            Place::Registry(registry, path) => write!(f, "{registry}/{path}"),
+            Place::Unknown(text) => f.write_str(text),
+        }
+    }
+}
+
+/// Brings a file whose SHA-256 nobody has stated yet, for a person who then compares it.
+/// Never used for a build.
+pub fn unhashed(location: &str, into: &Path) -> Result<(), AttemptError> {
+    let (address, client) = (location.to_owned(), http::Client::default());
+    let found = match Registry::split(location) {
+        Some((registry, path)) => clients::find(registry, path.trim_start_matches('/'))?,
+        None => Found::Address(address),
+    };
+    match found {
+        Found::File(file) => Ok(copy_file(&file, into)?),
+        Found::Commit(_) => Err(AttemptError::UnknownScheme),
+        Found::Address(url) => client.download(&url, Named::ByUser, into, &mut |_| {}),
+    }
+}
+
+/// The last part of a location.
+fn file_name(location: &str) -> &str {
+    location.rsplit('/').next().unwrap_or(location)
+}
+
+fn part_path(into: &Path) -> PathBuf {
+    let mut name = into.as_os_str().to_owned();
+    name.push(".part");
+    PathBuf::from(name)
+}
+
+fn copy_file(from: &Path, part: &Path) -> io::Result<()> {
+    let mut source = File::open(from)?;
+    let mut target = File::create(part)?;
+    io::copy(&mut source, &mut target)?;
+    Ok(())
+}
+
+/// Leaves the file if its hash is right, and nothing otherwise.
+fn check(part: &Path, expected: &Digest) -> Result<(), AttemptError> {
+    let (got, _) = digest::copy(File::open(part)?, io::sink())?;
+    if got == *expected {
+        return Ok(());
+    }
+    fs::remove_file(part)?;
+    Err(AttemptError::WrongHash { expected: *expected, got })
+}
+
+/// Makes a verified download visible: synced, then renamed, then the folder synced.
+fn publish(part: &Path, into: &Path) -> io::Result<()> {
+    File::open(part)?.sync_all()?;
+    fs::rename(part, into)?;
+    match into.parent() {
+        Some(folder) => File::open(folder)?.sync_all(),
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,27 @@
+//! A packager's tools: [`new`], [`update`], [`lint`] and [`review`], and the readers of source archives below them.
+//!
+//! ```text
+//! bytes ──archive::walk──> files ──file_type::of──> text, or what nobody can read
+//!                            │
+//!                            └──guess──> build system, version, licence
+//! ```
+//!
+//! Archives are never unpacked to disk or executed. Everything has a ceiling
+//! ([`archive::Limits`]), since an archive is a stranger's.
+
+#![forbid(unsafe_code)]
+
+pub mod archive;
+pub mod fixes;
+pub mod guess;
+
+pub mod deletions;
+pub mod file_type;
+pub mod lint;
+pub mod lock;
+pub mod new;
+pub mod opaque;
+pub mod opaque_list;
+pub mod review;
+pub mod scan;
+pub mod update;

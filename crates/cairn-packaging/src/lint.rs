@@ -1,0 +1,79 @@
+//! What a package does not do as the others do.
+//!
+//! Four parts: the definition and its test ([`definition`]), what nobody can read
+//! in its sources ([`sources`]), what does not belong into its image ([`image`]), and,
+//! only if asked, dependencies that it builds without ([`unneeded`]).
+
+pub mod definition;
+pub mod image;
+pub mod sources;
+pub mod unneeded;
+
+use cairn_core::containerfile;
+use cairn_core::tree::{Package, RECIPE, TEST, Tree};
+
+/// One thing that could be better.
+pub struct Finding {
+    pub rule: &'static str,
+    /// `path`, or `path:line:column`.
+    pub place: String,
+    pub message: String,
+    pub hint: String,
+    /// As a person reads it.
+    pub shown: String,
+}
+
+impl Finding {
+    /// One about a whole file.
+    fn about(rule: &'static str, place: String, message: String, hint: String) -> Finding {
+        let shown = format!("{place}: {message} [{rule}]\n       = {hint}");
+        Finding { rule, place, message, hint, shown }
+    }
+}
+
+/// What `cairn new` left for the author to write.
+fn untouched(package: &Package, file: &str, text: &str) -> Option<Finding> {
+    let line = crate::new::template::untouched(text)?;
+    let place = format!("packages/{}/{file}:{line}", package.name);
+    let message = "still the text of the template".to_owned();
+    Some(Finding::about("template", place, message, "say it in your own words".to_owned()))
+}
+
+/// The habits of the definition, and of its test.
+pub fn definition(tree: &Tree, package: &Package) -> Vec<Finding> {
+    let mut found: Vec<Finding> = definition::lint(package, tree)
+        .iter()
+        .map(|one| drawn(one.rule, &one.show(&package.recipe)))
+        .collect();
+    found.extend(untouched(package, RECIPE, &package.recipe.text));
+    match tree.tests.get(&package.name) {
+        Some(Err(error)) => found.push(Finding {
+            rule: "test",
+            place: format!("packages/{}/test", package.name),
+            message: "cannot read the test".to_owned(),
+            hint: error.to_string(),
+            shown: error.to_string(),
+        }),
+        Some(Ok(test)) => {
+            let one = definition::lint_test(package, Some(test));
+            found.extend(one.map(|one| drawn(one.rule, &one.show(&test.recipe))));
+            found.extend(untouched(package, TEST, &test.recipe.text));
+        }
+        None => {
+            let one = definition::lint_test(package, None);
+            found.extend(one.map(|one| drawn(one.rule, &one.show(&package.recipe))));
+        }
+    }
+    found
+}
+
+/// A finding that has a place in a Containerfile.
+fn drawn(rule: &'static str, error: &containerfile::Error) -> Finding {
+    Finding {
+        rule,
+        place: format!("{}:{}:{}", error.path, error.line, error.column),
+        message: error.message.to_string(),
+        hint: error.expected.to_string(),
+        shown: error.to_string(),
+    }
+}

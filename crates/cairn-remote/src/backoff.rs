@@ -1,0 +1,75 @@
+//! How long a server is waited for: one that is started again, or whose database is, comes back within minutes.
+
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+use tonic::{Code, Status};
+
+/// Longer than any server was away when it was tried.
+const LIMIT: Duration = Duration::from_secs(300);
+const FIRST: Duration = Duration::from_millis(200);
+const MOST: Duration = Duration::from_secs(15);
+
+/// Counts since the last success.
+pub struct Patience {
+    since: Option<Instant>,
+    pause: Duration,
+}
+
+impl Patience {
+    pub fn new() -> Patience {
+        Patience { since: None, pause: FIRST }
+    }
+
+    /// Something went well.
+    pub fn renew(&mut self) {
+        *self = Patience::new();
+    }
+
+    /// Waits before the next try, or gives the failure back if it is final.
+    pub async fn bear(&mut self, status: Status) -> Result<(), Status> {
+        let passing = matches!(
+            status.code(),
+            Code::Unavailable
+                | Code::ResourceExhausted
+                | Code::Aborted
+                | Code::DeadlineExceeded
+                | Code::Internal
+                | Code::Unknown
+                | Code::Cancelled
+        );
+        let since = *self.since.get_or_insert_with(Instant::now);
+        if !passing || since.elapsed() > LIMIT {
+            return Err(status);
+        }
+        // Many wait for the same server: they must not all come back at once.
+        let spread =
+            0.5 + f64::from(std::process::id().wrapping_mul(2_654_435_761) ^ clock()) / f64::from(u32::MAX);
+        sleep(self.pause.mul_f64(spread)).await;
+        self.pause = (self.pause * 2).min(MOST);
+        Ok(())
+    }
+}
+
+/// Different in each task at each moment, which is all that is wanted.
+fn clock() -> u32 {
+    let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH);
+    now.map_or(0, |now| now.subsec_nanos().wrapping_mul(2_246_822_519))
+}
+
+/// Calls until it works or there is no hope.
+macro_rules! patiently {
+    ($call:expr) => {{
+        let mut patience = $crate::backoff::Patience::new();
+        loop {
+            match $call.await {
+                Ok(answer) => break Ok(answer.into_inner()),
+                Err(status) => {
+                    if let Err(status) = patience.bear(status).await {
+                        break Err(status);
+                    }
+                }
+            }
+        }
+    }};
+}
+pub(crate) use patiently;

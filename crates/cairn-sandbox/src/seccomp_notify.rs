@@ -1,0 +1,480 @@
+//! Init's answers to the calls that the filter defers.
+//!
+//! Most are refusals, kept so that the outcome can name the last one. An address is only
+//! noted: the network namespace is what keeps it from being reached. For
+//! an ordinary user init keeps owners ([`crate::owners`]). Init also lists directories
+//! ([`crate::directory`]) and, under other [`crate::Conditions`], tells the time ([`crate::clock`]).
+
+use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
+
+use rustix::fs::{Mode, OFlags, fstat, openat};
+use rustix::io::Errno;
+use rustix::process::Gid;
+
+use crate::directory::{Form, Listing};
+use crate::owners::{self, Change, File, NOT_GIVEN, Owners, SPECIAL, Seen};
+use crate::permissions::Need;
+use crate::plan::Plan;
+use crate::report::Report;
+use crate::seccomp_rules::{self, Clock, I386, Named, Question, Rule, Then};
+use crate::stat::{self, Layout};
+use crate::sys::{self, Answer};
+use crate::text::Text;
+use crate::{clock, vdso};
+
+/// Room for an IPv6 `struct sockaddr`.
+const ADDRESS: usize = 28;
+
+/// State between calls.
+pub struct Answers<'a> {
+    plan: &'a Plan,
+    proc: BorrowedFd<'a>,
+    noted: Noted,
+    listing: Listing,
+    owners: Owners<'a>,
+}
+
+/// What the outcome will name.
+#[derive(Debug, Clone, Copy)]
+enum Noted {
+    Nothing,
+    Call(&'static Rule),
+    Address([u8; ADDRESS]),
+}
+
+/// A deferred call and whom it is from.
+struct Call<'a> {
+    listener: BorrowedFd<'a>,
+    id: u64,
+    pid: u32,
+    args: [u64; 6],
+    narrow: bool,
+}
+
+impl<'a> Answers<'a> {
+    pub fn new(plan: &'a Plan, proc: BorrowedFd<'a>) -> Answers<'a> {
+        Answers {
+            plan,
+            proc,
+            noted: Noted::Nothing,
+            listing: Listing::default(),
+            owners: Owners::new(plan, proc),
+        }
+    }
+
+    /// Take one call and answer it.
+    ///
+    /// # Errors
+    ///
+    /// If the kernel does not let init look into the command's processes: without that, what
+    /// they see would depend on the host.
+    pub fn serve(&mut self, listener: BorrowedFd<'_>) -> Result<(), Errno> {
+        let Ok(notice) = sys::take_notice(listener) else { return Ok(()) };
+        self.owners.refresh();
+        let libc::seccomp_data { nr, arch, args, .. } = notice.data;
+        let call = Call { listener, id: notice.id, pid: notice.pid, args, narrow: arch == I386 };
+        let answer = match seccomp_rules::find(arch, nr as u32, &args) {
+            Some(rule) => self.decide(rule, &call),
+            None => Answer::Error(Errno::PERM),
+        };
+        // Reading nowhere is a fault, unless reading is forbidden.
+        let may_look = answer != Answer::Error(Errno::PERM)
+            || sys::read_memory(call.pid, args[0], &mut [0u8; 1]) != Err(Errno::PERM);
+        sys::answer_notice(listener, notice.id, answer);
+        if may_look { Ok(()) } else { Err(Errno::PERM) }
+    }
+
+    /// Tell the caller what was noted last.
+    pub fn report(&self) {
+        self.owners.finish();
+        match &self.noted {
+            Noted::Nothing => {}
+            Noted::Call(rule) => Report::Refused { rule: seccomp_rules::index(rule) }.send(&self.plan.report),
+            Noted::Address(bytes) => Report::Address { bytes }.send(&self.plan.report),
+        }
+    }
+
+    fn decide(&mut self, rule: &'static Rule, call: &Call<'_>) -> Answer {
+        let question = match rule.then {
+            Then::Ask(question) => question,
+            Then::Refuse | Then::Fail(_) => {
+                self.noted = Noted::Call(rule);
+                return Answer::Error(Errno::PERM);
+            }
+        };
+        match question {
+            Question::Device => {
+                self.noted = Noted::Call(rule);
+                Answer::Error(Errno::PERM)
+            }
+            Question::Address { arg } => {
+                self.note_address(call, call.arg(arg), call.arg(arg + 1));
+                Answer::Continue
+            }
+            Question::Multiplexed => {
+                self.note_multiplexed(call);
+                Answer::Continue
+            }
+            Question::Processors => call.processors(self.plan.cpus),
+            Question::Groups { narrow } => call.groups(&self.plan.groups, narrow),
+            Question::Clock(form) => self.clock(form, call),
+            Question::Entries { wide } => self.entries(wide, call),
+            Question::Started => {
+                if self.plan.clock_ahead != 0 {
+                    vdso::use_calls(self.proc, call.pid, call.narrow);
+                }
+                Answer::Continue
+            }
+            Question::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)),
+            Question::Chmod { file, mode } => done(self.chmod(call, file, call.arg(mode))),
+            Question::Create { file, flags, mode } => {
+                let flags =
+                    flags.map_or(libc::O_CREAT | libc::O_WRONLY | libc::O_TRUNC, |n| call.arg(n) as i32);
+                self.create(call, file, flags, call.arg(mode) as u32)
+            }
+            Question::Stat { file, to, wide } => self.stat(call, file, to, wide),
+            Question::Change(names) => match self.change(call, names) {
+                Ok(()) => Answer::Continue,
+                Err(errno) => Answer::Error(errno),
+            },
+        }
+    }
+
+    fn note_address(&mut self, call: &Call<'_>, address: u64, length: u64) {
+        let mut bytes = [0u8; ADDRESS];
+        let length = (length as usize).min(ADDRESS);
+        let read = sys::read_memory(call.pid, address, &mut bytes[..length]);
+        if read.is_ok() && is_outside(&bytes) {
+            self.noted = Noted::Address(bytes);
+        }
+    }
+
+    /// `socketcall` keeps the arguments of `connect` and `sendto` in memory.
+    fn note_multiplexed(&mut self, call: &Call<'_>) {
+        const CONNECT: u64 = 3;
+        let mut bytes = [0u8; 24];
+        let first = if call.arg(0) == CONNECT { 1 } else { 4 };
+        let wanted = 4 * (first + 2);
+        if sys::read_memory(call.pid, call.arg(1), &mut bytes[..wanted]).is_err() {
+            return;
+        }
+        let word = |n: usize| {
+            let at = 4 * n;
+            let word = bytes.get(at..at + 4).and_then(|word| word.try_into().ok());
+            word.map_or(0, |word| u64::from(u32::from_ne_bytes(word)))
+        };
+        self.note_address(call, word(first), word(first + 1));
+    }
+
+    fn clock(&self, form: Clock, call: &Call<'_>) -> Answer {
+        let (number, address) = match form {
+            Clock::Nanoseconds | Clock::WideNanoseconds => (call.arg(0) as u32, call.arg(1)),
+            Clock::Seconds | Clock::Microseconds => (libc::CLOCK_REALTIME as u32, call.arg(0)),
+        };
+        let time = match sys::clock(number) {
+            Ok(time) => {
+                clock::Time { seconds: time[0] + i64::from(self.plan.clock_ahead), nanoseconds: time[1] }
+            }
+            Err(errno) => return Answer::Error(errno),
+        };
+        let told = time.tell(form, call.narrow);
+        let put = |address: u64, bytes: &[u8]| {
+            address == 0 || sys::write_memory(call.pid, address, bytes) == Ok(bytes.len())
+        };
+        // The time zone of the kernel, which nobody has set.
+        let zone = form != Clock::Microseconds || put(call.arg(1), &[0; 8]);
+        match (zone && put(address, told.as_bytes()), form) {
+            (false, _) => Answer::Error(Errno::FAULT),
+            (true, Clock::Seconds) => Answer::Value(time.seconds),
+            (true, _) => Answer::Value(0),
+        }
+    }
+
+    /// What is no directory the kernel refuses by itself.
+    fn entries(&mut self, wide: bool, call: &Call<'_>) -> Answer {
+        if self.plan.disk_order {
+            return Answer::Continue;
+        }
+        let fd = match sys::descriptor_of(call.pid, call.arg(0) as i32) {
+            Ok(fd) => fd,
+            Err(errno) => return Answer::Error(errno),
+        };
+        let stat = match fstat(&fd) {
+            // Init sees there what the command must not, and the order is the same everywhere.
+            Ok(stat) if stat.st_dev == self.owners.proc_device => return Answer::Continue,
+            Ok(stat) => stat,
+            Err(errno) => return Answer::Error(errno),
+        };
+        let form = match (wide, call.narrow) {
+            (true, _) => Form::Wide,
+            (false, narrow) => Form::Old { word: if narrow { 4 } else { 8 } },
+        };
+        let room = call.arg(2) as u32 as usize;
+        let list = match self.listing.next(fd.as_fd(), &stat, form, room, self.plan.reversed_directories) {
+            Ok(list) => list,
+            Err(Errno::BADF | Errno::NOTDIR | Errno::SPIPE) => return Answer::Continue,
+            Err(errno) => return Answer::Error(errno),
+        };
+        match list.is_empty() || sys::write_memory(call.pid, call.arg(1), list) == Ok(list.len()) {
+            true => Answer::Value(list.len() as i64),
+            false => Answer::Error(Errno::FAULT),
+        }
+    }
+
+    /// Open the file that a call names, and be sure that it was this process that named it.
+    fn open(&self, call: &Call<'_>, named: Named) -> Result<OwnedFd, Errno> {
+        let mut path = [0u8; 4096];
+        let flags = named.flags.map_or(0, |n| call.arg(n) as i32);
+        let follow = match named.follow {
+            true => flags & libc::AT_SYMLINK_NOFOLLOW == 0,
+            false => flags & libc::AT_SYMLINK_FOLLOW != 0,
+        };
+        let may_be_empty = named.path.is_none() || flags & libc::AT_EMPTY_PATH != 0;
+        let path = match named.path.map(|n| call.arg(n)) {
+            None => c"",
+            Some(0) if may_be_empty => c"",
+            Some(address) => call.read_path(address, &mut path)?,
+        };
+        let dir = named.dir.map_or(owners::CWD, |n| call.arg(n) as i32);
+        let opened = owners::open(self.proc, call.pid, &File { dir, path, follow, may_be_empty })?;
+        // The number of a process that has died may by now be another's.
+        if sys::notice_is_valid(call.listener, call.id) { Ok(opened) } else { Err(Errno::SRCH) }
+    }
+
+    fn chown(&mut self, call: &Call<'_>, file: Named, ids: usize, narrow: bool) -> Result<(), Errno> {
+        let id = |raw: u64| match (narrow, raw as u32) {
+            (true, raw) if raw & 0xffff == 0xffff => NOT_GIVEN,
+            (true, raw) => raw & 0xffff,
+            (false, raw) => raw,
+        };
+        let change = Change { uid: id(call.arg(ids)), gid: id(call.arg(ids + 1)) };
+        let file = self.open(call, file)?;
+        self.owners.change(file, change)
+    }
+
+    fn chmod(&mut self, call: &Call<'_>, file: Named, mode: u64) -> Result<(), Errno> {
+        let file = self.open(call, file)?;
+        self.owners.change_mode(file, mode as u32)
+    }
+
+    /// A new file that has setuid or setgid from the start, which the first write would take away.
+    /// If it exists, the permissions do not count.
+    fn create(&mut self, call: &Call<'_>, file: Named, flags: i32, mode: u32) -> Answer {
+        if self.open(call, file).is_ok() {
+            return match self.change(call, &[(file, Need::Write)]) {
+                Ok(()) => Answer::Continue,
+                Err(errno) => Answer::Error(errno),
+            };
+        }
+        let made = || -> Result<OwnedFd, Errno> {
+            let dir = self.open_directory(call, file)?;
+            self.owners.may_change_names(&dir, None)?;
+            let mut buffer = [0u8; 4096];
+            let path = call.read_path(file.path.map_or(0, |n| call.arg(n)), &mut buffer)?.to_bytes();
+            let mut name: Text<256> = Text::new();
+            name.push(path.rsplit(|&byte| byte == b'/').next().unwrap_or(path));
+            let flags = OFlags::from_bits_retain(flags as u32) | OFlags::EXCL | OFlags::CLOEXEC;
+            let mode = Mode::from_raw_mode(mode & !SPECIAL & !self.owners.umask_of(call.pid));
+            openat(&dir, name.as_c_str(), flags, mode)
+        };
+        let result = made().and_then(|made| {
+            let noted = rustix::io::fcntl_dupfd_cloexec(&made, 0)?;
+            let plain = fstat(&made)?.st_mode & 0o777;
+            self.owners.change_mode(noted, plain | mode & SPECIAL)?;
+            sys::answer_with_file(call.listener, call.id, &made, flags & libc::O_CLOEXEC != 0)
+        });
+        result.map_or_else(Answer::Error, |()| Answer::Given)
+    }
+
+    /// The kernel's answer is right for what is the command's own, and for what it cannot find.
+    fn stat(&self, call: &Call<'_>, file: Named, to: usize, wide: bool) -> Answer {
+        let file = match self.open(call, file) {
+            Ok(file) => file,
+            Err(errno @ (Errno::MFILE | Errno::NFILE | Errno::NOMEM)) => return Answer::Error(errno),
+            Err(_) => return Answer::Continue,
+        };
+        let Ok(stat) = fstat(&file) else { return Answer::Continue };
+        if self.plan.private
+            && let Err(errno) = self.owners.may_reach(&file, &stat)
+        {
+            return Answer::Error(errno);
+        }
+        let seen = self.owners.of(&file, &stat);
+        if seen == (Seen { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0 {
+            return Answer::Continue;
+        }
+        let layout = match (to, call.narrow, wide) {
+            (4, _, _) => Layout::Extended { mask: call.arg(3) as u32 },
+            (_, false, _) => Layout::Wide,
+            (_, true, true) => Layout::Narrow64,
+            (_, true, false) => Layout::Narrow,
+        };
+        let told = match stat::describe(&file, layout, seen) {
+            Ok(told) => told,
+            Err(errno) => return Answer::Error(errno),
+        };
+        match sys::write_memory(call.pid, call.arg(to), told.as_bytes()) {
+            Ok(written) if written == told.as_bytes().len() => Answer::Value(0),
+            _ => Answer::Error(Errno::FAULT),
+        }
+    }
+
+    /// What the command's user may not do fails here; the rest is the kernel's.
+    fn change(&mut self, call: &Call<'_>, names: &[(Named, Need)]) -> Result<(), Errno> {
+        for &(named, need) in names {
+            let value = match need {
+                Need::Open { flags: n } | Need::Times { given: n } | Need::Access { mode: n } => call.arg(n),
+                _ => 0,
+            };
+            let makes = match need {
+                Need::Make | Need::Name | Need::Create => true,
+                Need::Open { .. } => value & libc::O_CREAT as u64 != 0,
+                _ => false,
+            };
+            match self.open(call, named) {
+                Ok(file) => {
+                    self.owners.may(&file, need, value)?;
+                    if matches!(need, Need::Take | Need::Link) {
+                        self.owners.keep(file)?;
+                    }
+                }
+                Err(Errno::NOENT) if makes && self.plan.uid != 0 => {
+                    let dir = self.open_directory(call, named)?;
+                    self.owners.may_change_names(&dir, None)?;
+                }
+                // The kernel finds the same, or knows better.
+                Err(_) => {}
+            }
+        }
+        Ok(())
+    }
+
+    /// The directory in which a call is about to make a name.
+    fn open_directory(&self, call: &Call<'_>, named: Named) -> Result<OwnedFd, Errno> {
+        let mut buffer = [0u8; 4096];
+        let path = call.read_path(named.path.map_or(0, |n| call.arg(n)), &mut buffer)?.to_bytes();
+        let path = path.strip_suffix(b"/").unwrap_or(path);
+        let mut above: Text<4096> = Text::new();
+        match path.iter().rposition(|&byte| byte == b'/') {
+            None => above.push(b"."),
+            Some(end) => above.push(&path[..end.max(1)]),
+        };
+        let dir = named.dir.map_or(owners::CWD, |n| call.arg(n) as i32);
+        let file = File { dir, path: above.as_c_str(), follow: true, may_be_empty: false };
+        owners::open(self.proc, call.pid, &file)
+    }
+}
+
+/// What a call is told that init has carried out.
+fn done(result: Result<(), Errno>) -> Answer {
+    result.map_or_else(Answer::Error, |()| Answer::Value(0))
+}
+
+impl Call<'_> {
+    /// 32-bit programs leave the upper halves undefined.
+    fn arg(&self, n: usize) -> u64 {
+        let value = self.args.get(n).copied().unwrap_or(0);
+        if self.narrow { value & 0xffff_ffff } else { value }
+    }
+
+    /// A string of the calling process.
+    fn read_path<'b>(&self, address: u64, into: &'b mut [u8; 4096]) -> Result<&'b std::ffi::CStr, Errno> {
+        // Up to the end of its page first: the next may not be mapped.
+        let to_page_end = 4096 - (address as usize & 4095);
+        let first = sys::read_memory(self.pid, address, &mut into[..to_page_end])?;
+        if !into[..first].contains(&0) && first == to_page_end {
+            let _ = sys::read_memory(self.pid, address + first as u64, &mut into[first..]);
+        }
+        std::ffi::CStr::from_bytes_until_nul(into).map_err(|_| Errno::NAMETOOLONG)
+    }
+
+    /// What `getgroups` writes: numbers of 4 bytes, or of 2.
+    fn groups(&self, groups: &[Gid], narrow: bool) -> Answer {
+        let count = groups.len() as i32;
+        match self.arg(0) as i32 {
+            0 => return Answer::Value(count.into()),
+            room if room < count => return Answer::Error(Errno::INVAL),
+            _ => {}
+        }
+        let size = if narrow { 2 } else { 4 };
+        for (n, group) in groups.iter().enumerate() {
+            let bytes = group.as_raw().to_le_bytes();
+            if sys::write_memory(self.pid, self.arg(1) + (n * size) as u64, &bytes[..size]) != Ok(size) {
+                return Answer::Error(Errno::FAULT);
+            }
+        }
+        Answer::Value(count.into())
+    }
+
+    /// What `sched_getaffinity` writes: a bit for each processor the command is to see.
+    fn processors(&self, count: u32) -> Answer {
+        let mut mask = [0u8; 128];
+        for n in 0..(count as usize).min(8 * mask.len()) {
+            mask[n / 8] |= 1 << (n % 8);
+        }
+        let word = if self.narrow { 4 } else { 8 };
+        let needed = (count as usize).div_ceil(64) * 8;
+        let offered = self.arg(1) as usize;
+        if !offered.is_multiple_of(word) || offered * 8 < count as usize {
+            return Answer::Error(Errno::INVAL);
+        }
+        let length = needed.min(offered);
+        match sys::write_memory(self.pid, self.arg(2), &mask[..length]) {
+            Ok(written) if written == length => Answer::Value(length as i64),
+            _ => Answer::Error(Errno::FAULT),
+        }
+    }
+}
+
+/// Whether a `struct sockaddr` means a machine other than this one, or asks for a name
+/// (which resolvers send to this machine when nobody told them better).
+fn is_outside(address: &[u8; ADDRESS]) -> bool {
+    let family = i32::from(u16::from_ne_bytes([address[0], address[1]]));
+    let port = u16::from_be_bytes([address[2], address[3]]);
+    const NAME_SERVICE: u16 = 53;
+    let local = match family {
+        libc::AF_INET => address[4] == 127 || address[4..8] == [0; 4],
+        libc::AF_INET6 => address[8..23] == [0; 15] && address[23] <= 1,
+        _ => return false,
+    };
+    !local || port == NAME_SERVICE
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_outside_are_told_from_those_inside() {
+        let v4 = |ip: [u8; 4], port: u16| {
+            let mut address = [0u8; ADDRESS];
+            address[0] = libc::AF_INET as u8;
+            address[2..4].copy_from_slice(&port.to_be_bytes());
+            address[4..8].copy_from_slice(&ip);
+            address
+        };
+        let v6 = |ip: [u8; 16]| {
+            let mut address = [0u8; ADDRESS];
+            address[0] = libc::AF_INET6 as u8;
+            address[8..24].copy_from_slice(&ip);
+            address
+        };
+        let mut loopback = [0; 16];
+        loopback[15] = 1;
+        let mut other = loopback;
+        other[0] = 0x20;
+        let cases = [
+            (v4([192, 0, 2, 1], 80), true),
+            (v4([127, 0, 0, 1], 8080), false),
+            (v4([0, 0, 0, 0], 8080), false),
+            (v4([127, 0, 0, 53], 53), true),
+            (v6(loopback), false),
+            (v6([0; 16]), false),
+            (v6(other), true),
+            ([1; ADDRESS], false),
+        ];
+        for (address, outside) in cases {
+            assert_eq!(is_outside(&address), outside, "{address:?}");
+        }
+    }
+}

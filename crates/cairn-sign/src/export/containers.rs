@@ -1,0 +1,143 @@
+//! For podman and skopeo: `policy.json`, keyrings, `registries.d`, a lookaside.
+//!
+//! They know "signed by any key of this keyring", and that every requirement of a list
+//! must hold; [`super::sets`] says k of n people with that. An image that cairn refuses is
+//! rejected by its name, which goes before the rule for its group.
+
+use super::{Export, voters};
+use crate::vouched;
+use base64::Engine;
+use base64::prelude::BASE64_STANDARD;
+use cairn_core::atomic::write_whole;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::json::Value;
+use cairn_trust::people::Person;
+use cairn_trust::subject::Subject;
+use std::collections::BTreeSet;
+use std::os::unix::ffi::OsStrExt;
+use std::path::Path;
+
+/// Where images are, and how their names become the signed ones.
+type Place<'a> = (&'a str, Value);
+
+/// A keyring in the policy's words: the member that has it, and a path or the keys themselves.
+type Keys = (&'static str, String);
+
+/// Writes all of it; gives the number of signatures in the lookaside.
+pub fn write(export: &Export<'_>) -> Result<usize> {
+    let Export { dir, trust, .. } = export;
+    let signed = plain(&trust.policy.repository, "trust/policy.toml: repository")?;
+    let mut places = vec![(signed, Value::object([("type", Value::from("matchRepository"))]))];
+    // The clients refuse a policy that names a place twice.
+    let mirrors: BTreeSet<&str> = export.mirrors.iter().map(String::as_str).collect();
+    for mirror in mirrors.into_iter().filter(|mirror| *mirror != signed) {
+        let identity = Value::object([
+            ("type", Value::from("remapIdentity")),
+            ("prefix", mirror.into()),
+            ("signedPrefix", signed.into()),
+        ]);
+        places.push((plain(mirror, "--mirror")?, identity));
+    }
+    let with_files = policy(export, &places, &|set| {
+        let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
+        write_whole(&path, &export.keyring(set)?)?;
+        Ok(("keyPath", path.to_string_lossy().into_owned()))
+    })?;
+    write_whole(&dir.join("policy.json"), with_files.indented().as_bytes())?;
+    // For other machines, which have no keyrings/.
+    let alone =
+        policy(export, &places, &|set| Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?))))?;
+    write_whole(&dir.join("policy-with-keys.json"), alone.indented().as_bytes())?;
+    let mut registries = "docker:\n".to_owned();
+    for (place, _) in &places {
+        registries += &format!("  {place}:\n    lookaside: file://{}/lookaside\n", url(dir));
+    }
+    write_whole(&dir.join("registries.d/cairn.yaml"), registries.as_bytes())?;
+    // The clients leave the registry's host out of the path.
+    let paths: BTreeSet<&str> =
+        places.iter().map(|(place, _)| place.split_once('/').map_or("", |(_, path)| path)).collect();
+    let mut signatures = 0;
+    for (subject, _) in &export.subjects {
+        signatures += write_lookaside(export, subject, &paths)?;
+    }
+    Ok(signatures)
+}
+
+/// What clients may accept from these places; `keys` gives a keyring in the policy's words.
+fn policy(
+    export: &Export<'_>,
+    places: &[Place<'_>],
+    keys: &dyn Fn(&[&Person]) -> Result<Keys>,
+) -> Result<Value> {
+    let groups: BTreeSet<&str> = export.subjects.iter().map(|(s, _)| s.name.group()).collect();
+    let mut scopes = Vec::new();
+    for group in groups {
+        let keys = requirements(export, group, keys)?;
+        for (place, identity) in places {
+            let signed = |(member, keys): &Keys| {
+                Value::object([
+                    ("type", Value::from("signedBy")),
+                    ("keyType", "GPGKeys".into()),
+                    (*member, keys.as_str().into()),
+                    ("signedIdentity", identity.clone()),
+                ])
+            };
+            scopes.push((format!("{place}/{group}"), Value::Array(keys.iter().map(signed).collect())));
+        }
+    }
+    let reject = Value::Array(vec![Value::object([("type", Value::from("reject"))])]);
+    for (subject, _) in export.subjects.iter().filter(|(_, refused)| refused.is_some()) {
+        scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{}", subject.name), reject.clone())));
+    }
+    Ok(Value::object([
+        ("default", reject),
+        ("transports", Value::object([("docker", Value::Object(scopes))])),
+    ]))
+}
+
+/// A repository, if it is an image's name: it becomes a path and a line of YAML.
+fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
+    let letter = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'-' | b'_' | b':');
+    let part = |p: &str| !p.is_empty() && p.bytes().all(letter) && !p.bytes().all(|b| b == b'.');
+    match repository.split('/').all(part) {
+        true => Ok(repository),
+        false => Err(Failure::failed(format!("{said} is not a name that podman knows"))
+            .hint("write it as HOST/PATH, without https://")),
+    }
+}
+
+/// A path as a URL has it.
+fn url(path: &Path) -> String {
+    let plain = |b: u8| b.is_ascii_alphanumeric() || b"/._-+@~".contains(&b);
+    let letter = |b: &u8| if plain(*b) { char::from(*b).to_string() } else { format!("%{b:02X}") };
+    path.as_os_str().as_bytes().iter().map(letter).collect()
+}
+
+/// A keyring for every set of people of whom one must have signed.
+fn requirements(
+    export: &Export<'_>,
+    group: &str,
+    keys: &dyn Fn(&[&Person]) -> Result<Keys>,
+) -> Result<Vec<Keys>> {
+    let people = voters(export.trust);
+    let need = export.trust.policy.group(group).reproducers as usize;
+    let sets = super::sets(&people, need, &format!("reproducers of {group}"))?;
+    sets.iter().map(|set| keys(set)).collect()
+}
+
+/// `REPOSITORY@sha256=HEX/signature-N`, without gaps and only of people who vote: a gap
+/// or a file that is no signature makes the clients refuse the image. One signature for
+/// each person is enough for them.
+fn write_lookaside(export: &Export<'_>, subject: &Subject, paths: &BTreeSet<&str>) -> Result<usize> {
+    let Export { judge, dir, .. } = export;
+    let votes = vouched::votes(judge, subject)?;
+    let image = subject.image.expect("packages without an image were left out");
+    for path in paths {
+        let target =
+            dir.join("lookaside").join(path).join(format!("{}@sha256={}", subject.name, image.hex()));
+        for (index, vote) in votes.iter().enumerate() {
+            write_whole(&target.join(format!("signature-{}", index + 1)), vote)?;
+        }
+    }
+    Ok(votes.len())
+}

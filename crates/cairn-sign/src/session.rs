@@ -1,0 +1,101 @@
+//! One person signs votes, reviews, proposals, settlements or a snapshot.
+
+mod place;
+mod settle;
+mod snapshot;
+mod vote;
+
+use crate::signer::Signer;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::report::Report;
+use cairn_core::store::Store;
+use cairn_trust::folder::{self, Trust};
+use cairn_trust::people::Role;
+use cairn_trust::statement::{Opinion, Statement};
+use cairn_trust::subject::Subject;
+use std::path::Path;
+
+/// One person at one sitting. What is signed stands in `vote`, `settle` and `snapshot`.
+pub struct Session<'a> {
+    pub root: &'a Path,
+    pub trust: &'a Trust,
+    pub store: &'a Store,
+    pub signer: Signer<'a>,
+    pub output: &'a dyn Report,
+    /// Told the kind of each statement that was signed.
+    pub signed: &'a dyn Fn(&Subject, &str),
+    /// Every package of the tree.
+    pub subjects: &'a [Subject],
+    pub now: i64,
+    /// Votes are signed for in-toto, too.
+    pub in_toto: bool,
+    pub written: usize,
+}
+
+impl Session<'_> {
+    /// Signs that this person proposes the definition.
+    pub fn propose(&mut self, subject: &Subject) -> Result<()> {
+        self.needs(Role::Maintainer)?;
+        self.write(subject, "maintainer", &Statement::Maintainer(self.opinion(subject)))
+    }
+
+    /// Signs that this person has read the definition.
+    pub fn review(&mut self, subject: &Subject) -> Result<()> {
+        self.needs(Role::Reviewer)?;
+        self.not_the_author(subject)?;
+        self.write(subject, "review", &Statement::Review(self.opinion(subject)))
+    }
+
+    /// Signs that the objections in the tree are settled, and that `image` is right.
+    pub fn settle(&mut self, subject: &Subject, image: &str) -> Result<()> {
+        let settlement = self.settlement(subject, image)?;
+        self.needs(Role::Root)?;
+        self.write(subject, "settlement", &settlement)
+    }
+
+    fn opinion(&self, subject: &Subject) -> Opinion {
+        Opinion { name: subject.name.to_string(), definition: subject.definition, timestamp: self.now }
+    }
+
+    /// A review of one's own proposal would be signed in vain.
+    fn not_the_author(&self, subject: &Subject) -> Result<()> {
+        let found = self
+            .trust
+            .signatures(self.root, &subject.name, &subject.definition)
+            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let me = &self.signer.person.id;
+        let own = found.signed.iter().any(|signed| {
+            let signer = self.trust.people.owner(&signed.fingerprint).map(|(person, _)| &person.id);
+            matches!(signed.statement, Statement::Maintainer(_)) && signer == Some(me)
+        });
+        match own {
+            true => Err(Failure::failed(format!("{me} proposed {} and cannot review it", subject.name))
+                .cause("who wrote a definition is not counted as its reader")),
+            false => Ok(()),
+        }
+    }
+
+    /// Fails if the signer does not have the role.
+    pub fn needs(&self, role: Role) -> Result<()> {
+        let person = self.signer.person;
+        if person.roles.contains(&role) {
+            return Ok(());
+        }
+        Err(Failure::failed(format!("{} does not have the role {role:?}", person.id))
+            .cause(format!("trust/keys/{}/person.toml lists the roles", person.id)))
+    }
+
+    /// Signs a statement into the definition's folder.
+    pub fn write(&mut self, subject: &Subject, kind: &str, statement: &Statement) -> Result<()> {
+        let folder = folder::signature_folder(self.root, &subject.name, &subject.definition);
+        match self.place(subject, kind, statement)? {
+            Some(name) => self.write_in(&folder, &name, statement)?,
+            None => {
+                self.output.note(&format!("{}: this objection stands already", subject.name));
+                self.written += 1;
+            }
+        }
+        (self.signed)(subject, kind);
+        Ok(())
+    }
+}

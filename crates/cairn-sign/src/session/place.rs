@@ -1,0 +1,62 @@
+//! Where a statement is written: never over an objection, never where no verifier reads.
+//!
+//! `PERSON.KEY.KIND.sig` is replaced when its signer says something newer. An objection is
+//! not: it stands until the roots settle it, also if its author has changed his mind.
+
+use super::Session;
+use crate::signature_file::write;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_trust::quorum::{Objection, Signed, open};
+use cairn_trust::statement::Statement;
+use cairn_trust::subject::Subject;
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// The other image, if the statement objects to `image`.
+fn objects(statement: &Statement, image: Digest) -> Option<Digest> {
+    match statement {
+        Statement::Dispute(said) => Some(said.got),
+        Statement::Reproduction(said) => Some(said.image).filter(|got| *got != image),
+        _ => None,
+    }
+}
+
+impl Session<'_> {
+    /// The file for a statement about the subject; `None` if the signer has objected in the
+    /// same way already, and nobody has settled that.
+    pub fn place(&self, subject: &Subject, kind: &str, statement: &Statement) -> Result<Option<String>> {
+        let first = self.signer.file_name(kind);
+        let Some(image) = subject.image else { return Ok(Some(first)) };
+        let found = self
+            .trust
+            .signatures(self.root, &subject.name, &subject.definition)
+            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let objections: Vec<(&Signed, Digest)> =
+            found.signed.iter().filter_map(|s| Some((s, objects(&s.statement, image)?))).collect();
+        if let Some(got) = objects(statement, image) {
+            let open = open(&subject.question(image, self.now), &found.signed, self.trust.rules());
+            let open: BTreeSet<String> = open.iter().map(Objection::name).collect();
+            let me = &self.signer.person.id;
+            let same = |(signed, other): &&(&Signed, Digest)| {
+                let kinds = [&signed.statement, statement].map(|s| matches!(s, Statement::Dispute(_)));
+                *other == got && kinds[0] == kinds[1] && open.contains(&format!("{me} {}", signed.digest))
+            };
+            if objections.iter().any(|o| same(&o)) {
+                return Ok(None);
+            }
+        }
+        let taken: BTreeSet<&str> = objections.iter().map(|(signed, _)| signed.source.as_str()).collect();
+        let mut names =
+            std::iter::once(first).chain((2..).map(|n| self.signer.file_name(&format!("{n}.{kind}"))));
+        Ok(names.find(|name| !taken.contains(name.as_str())))
+    }
+
+    /// Signs a statement into `folder/name`.
+    pub fn write_in(&mut self, folder: &Path, name: &str, statement: &Statement) -> Result<()> {
+        let algorithms = &self.trust.policy.algorithms;
+        write(&self.signer, (&self.trust.keyring, algorithms), folder, name, statement)?;
+        self.written += 1;
+        Ok(())
+    }
+}

@@ -1,0 +1,98 @@
+//! Why nobody has signed the definition that lies here, although the package is signed.
+//!
+//! A definition is every file beside the Containerfile, with its run bit. An editor's file, or
+//! a stick that knows no run bits, makes another one of it, and then nobody's vote counts.
+
+use crate::subject::Subject;
+use cairn_core::graph::definition_digest;
+use cairn_core::tree::{FileEntry, FileKind, Package};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+/// Up to so many files, every combination of run bits is tried.
+const FEW: usize = 12;
+
+/// The difference from a definition that somebody signed, if that is all; `None` if this one
+/// is signed, or none is.
+pub fn why(root: &Path, package: &Package, subject: &Subject) -> Option<String> {
+    let folder = root.join("signatures").join(subject.name.flat());
+    let names = match fs::read_dir(&folder) {
+        Ok(entries) => entries.filter_map(|entry| entry.ok()?.file_name().into_string().ok()).collect(),
+        Err(_) => BTreeSet::new(),
+    };
+    if names.is_empty() || names.contains(&subject.definition.hex()) {
+        return None;
+    }
+    let signed = |files: Vec<FileEntry>| {
+        let package = Package { files, ..package.clone() };
+        names.contains(&definition_digest(&package, &subject.needs).hex())
+    };
+    let at = |file: &FileEntry| format!("packages/{}/{}", subject.name, file.path);
+    let list = |files: &[&FileEntry]| files.iter().map(|f| at(f)).collect::<Vec<_>>().join(", ");
+    for (left_out, others) in without(&package.files) {
+        for changed in run_bits(&others) {
+            if signed(with_run_bits(&others, &changed)) {
+                let mut parts = Vec::new();
+                if !left_out.is_empty() {
+                    parts.push(format!("without {}", list(&left_out)));
+                }
+                let (set, clear): (Vec<&FileEntry>, _) = changed.into_iter().partition(|f| !is_executable(f));
+                for (files, bit) in [(set, "executable"), (clear, "not executable")] {
+                    if !files.is_empty() {
+                        parts.push(format!("with {} {bit}", list(&files)));
+                    }
+                }
+                return Some(format!("the signed definition is this one {}", parts.join(", ")));
+            }
+        }
+    }
+    let folder = format!("packages/{}", subject.name);
+    Some(format!(
+        "nobody signed this definition, but others of {}: every file in {folder} and its run bit count \
+         (git status --ignored {folder})",
+        subject.name
+    ))
+}
+
+/// The files as they are; without all that look like an editor's or a file manager's; without
+/// each single one.
+fn without(files: &[FileEntry]) -> Vec<(Vec<&FileEntry>, Vec<&FileEntry>)> {
+    let stray = |f: &&FileEntry| {
+        let name = f.path.rsplit('/').next().unwrap_or_default();
+        name.starts_with(['.', '#']) || name.ends_with(['~', '#'])
+    };
+    let mut all = vec![(Vec::new(), files.iter().collect()), files.iter().partition(stray)];
+    all.extend(files.iter().map(|one| (vec![one], files.iter().filter(|f| *f != one).collect())));
+    all
+}
+
+/// Files whose run bits may have been changed: every combination of a few, else all or none.
+fn run_bits<'a>(files: &[&'a FileEntry]) -> Vec<Vec<&'a FileEntry>> {
+    let regular: Vec<&FileEntry> =
+        files.iter().copied().filter(|f| matches!(f.kind, FileKind::File { .. })).collect();
+    if regular.len() > FEW {
+        let (set, clear) = regular.into_iter().partition(|f| is_executable(f));
+        return vec![Vec::new(), set, clear];
+    }
+    let chosen = |bits: usize| {
+        let pick = regular.iter().enumerate().filter(|(n, _)| bits & 1 << n != 0);
+        pick.map(|(_, file)| *file).collect()
+    };
+    (0..1 << regular.len()).map(chosen).collect()
+}
+
+fn with_run_bits(files: &[&FileEntry], changed: &[&FileEntry]) -> Vec<FileEntry> {
+    let flip = |f: &&FileEntry| match &f.kind {
+        FileKind::File { digest, executable } if changed.contains(f) => FileEntry {
+            path: f.path.clone(),
+            kind: FileKind::File { digest: *digest, executable: !executable },
+        },
+        _ => (*f).clone(),
+    };
+    files.iter().map(flip).collect()
+}
+
+fn is_executable(file: &FileEntry) -> bool {
+    matches!(file.kind, FileKind::File { executable: true, .. })
+}

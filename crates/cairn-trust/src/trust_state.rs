@@ -1,0 +1,131 @@
+//! What this client has seen, so that nobody can show it something older.
+//!
+//! ```text
+//! ~/.local/state/cairn/trust.json    or below $XDG_STATE_HOME
+//! $CAIRN_HOME/trust.json             where the user chose a folder for all that is cairn's
+//! ```
+//!
+//! The default store lies in a cache, which people and programs empty at will: what
+//! protects against a rollback must outlive it. Former versions kept it there; what they
+//! left is moved.
+
+use crate::folder::{KnownRoot, Trust};
+use crate::roots::Seen;
+use cairn_core::atomic::write_whole;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::json::Value;
+use rustix::fs::{FlockOperation, flock};
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+/// The newest root and snapshot that were accepted here.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub struct TrustState {
+    pub root: Option<KnownRoot>,
+    pub snapshot: Option<Seen>,
+}
+
+/// The file, and where a former version kept it.
+#[derive(Debug)]
+pub struct StateFile {
+    pub file: PathBuf,
+    pub former: Option<PathBuf>,
+}
+
+impl StateFile {
+    /// Keeps what was accepted now, unless another cairn has accepted something newer
+    /// meanwhile.
+    pub fn keep(&self, accepted: TrustState) -> Result<()> {
+        let folder = self.file.parent().unwrap_or(Path::new("."));
+        fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
+        let lock = File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
+        flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
+        let newest = self.read()?.newer(accepted);
+        if newest != read(&self.file)? {
+            write_whole(&self.file, newest.json().compact().as_bytes())?;
+        }
+        match self.former.as_ref().map(fs::remove_file) {
+            Some(Err(e)) if e.kind() != std::io::ErrorKind::NotFound => {
+                Err(doing("remove the former trust.json")(e))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// The trusted files, followed from the root that was known here. The newest root is remembered.
+    pub fn load_trust(&self, tree: &Path, now: i64) -> Result<Trust> {
+        let known = self.read()?;
+        let trust = Trust::load(tree, known.root, now).map_err(|e| Failure::from(&e))?;
+        if known.root != Some(trust.known) {
+            self.keep(TrustState { root: Some(trust.known), ..known })?;
+        }
+        Ok(trust)
+    }
+
+    /// A file that cannot be read is an error: forgetting would allow a rollback.
+    pub fn read(&self) -> Result<TrustState> {
+        let former = self.former.as_deref().map(read).transpose()?.unwrap_or_default();
+        Ok(read(&self.file)?.newer(former))
+    }
+}
+
+impl TrustState {
+    /// Of each the newer one; what is here wins if they are equal.
+    fn newer(self, other: TrustState) -> TrustState {
+        let later_root = other.root.filter(|o| self.root.is_none_or(|mine| mine.version < o.version));
+        let later_set = other.snapshot.filter(|o| self.snapshot.is_none_or(|mine| mine.number < o.number));
+        TrustState { root: later_root.or(self.root), snapshot: later_set.or(self.snapshot) }
+    }
+
+    fn json(&self) -> Value {
+        let pair = |number: (&'static str, i64), digest: Digest| {
+            Value::object([(number.0, Value::Number(number.1)), ("digest", digest.to_string().into())])
+        };
+        let mut members = Vec::new();
+        members.extend(self.root.map(|r| ("root", pair(("version", r.version), r.digest))));
+        members.extend(self.snapshot.map(|s| ("snapshot", pair(("number", s.number), s.digest))));
+        Value::object(members)
+    }
+}
+
+/// Nothing, if there is no file.
+fn read(path: &Path) -> Result<TrustState> {
+    let bytes = match fs::read(path) {
+        Ok(bytes) => bytes,
+        Err(e) if e.kind() == std::io::ErrorKind::NotFound => return Ok(TrustState::default()),
+        Err(e) => return Err(doing(format!("read {}", path.display()))(e)),
+    };
+    let damaged = || {
+        Failure::failed(format!("{} is damaged", path.display()))
+            .cause("it holds the newest root and snapshot seen here")
+            .hint("compare `cairn policy show` with another machine, then delete the file to start anew")
+    };
+    let value = Value::parse(&bytes).map_err(|_| damaged())?;
+    let pair = |name: &str, number: &str| -> Result<Option<(i64, Digest)>> {
+        let Some(object) = value.get(name) else { return Ok(None) };
+        let number = object.get(number).and_then(Value::as_number).ok_or_else(damaged)?;
+        let digest = object.get("digest").and_then(Value::as_str).and_then(|d| d.parse().ok());
+        Ok(Some((number, digest.ok_or_else(damaged)?)))
+    };
+    Ok(TrustState {
+        root: pair("root", "version")?.map(|(version, digest)| KnownRoot { version, digest }),
+        snapshot: pair("snapshot", "number")?.map(|(number, digest)| Seen { number, digest }),
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn two_cairns_at_once_do_not_forget_what_the_other_saw() {
+        let digest = Digest::of(b"");
+        let root = |version| Some(KnownRoot { version, digest });
+        let snapshot = |number| Some(Seen { number, digest });
+        let one = TrustState { root: root(2), snapshot: snapshot(7) };
+        let other = TrustState { root: root(3), snapshot: None };
+        let both = TrustState { root: root(3), snapshot: snapshot(7) };
+        assert_eq!((one.newer(other), other.newer(one)), (both, both));
+    }
+}

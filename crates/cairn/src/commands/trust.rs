@@ -1,0 +1,89 @@
+//! `cairn sign`, `verify`, `policy`, `key` and `pull`, and what they all begin with.
+
+mod from_layout;
+mod key;
+mod policy;
+mod pull;
+mod setup;
+mod sign;
+mod verify;
+
+pub use from_layout::finished;
+pub use key::run as key;
+pub use policy::run as policy;
+pub use pull::run as pull;
+pub use sign::run as sign;
+pub use verify::run as verify;
+
+use crate::args::Global;
+use crate::error::{Failure, Result, doing};
+use crate::project::{self, Project};
+use crate::session;
+use cairn_core::digests::Digests;
+use cairn_core::store::Store;
+use cairn_core::tree::{Name, Tree};
+use cairn_trust::folder::Trust;
+use cairn_trust::judge::Judge;
+use cairn_trust::subject::{self, Subject};
+use cairn_trust::trust_state::StateFile;
+use std::fs::DirBuilder;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::PathBuf;
+use std::time::{SystemTime, UNIX_EPOCH};
+
+/// The tree, its recorded images, and what this client remembers.
+pub struct Context {
+    pub project: Project,
+    pub store: Store,
+    pub tree: Tree,
+    pub subjects: Vec<Subject>,
+    pub state: StateFile,
+}
+
+impl Context {
+    pub fn open(global: &Global) -> Result<Context> {
+        let project = Project::find(global)?;
+        let store = project::store(global)?;
+        let tree = session::tree(&project, &store)?;
+        let digests = Digests::load(&project.digests()).map_err(doing("read digests/"))?;
+        let subjects = subject::all(&tree, &digests)?;
+        Ok(Context { state: state_file(global, &store), project, store, tree, subjects })
+    }
+
+    pub fn judge(&self) -> Result<Judge> {
+        Judge::open_with(&self.project.root, &self.state, now()?)
+    }
+
+    fn names(&self, texts: &[String]) -> Result<Vec<Name>> {
+        texts.iter().map(|text| session::find(&self.tree, text)).collect()
+    }
+}
+
+/// Where this client remembers what it has accepted.
+fn state_file(global: &Global, store: &Store) -> StateFile {
+    let inside = store.home().join("trust.json");
+    if global.home.is_some() {
+        return StateFile { file: inside, former: None };
+    }
+    let given = std::env::var_os("XDG_STATE_HOME").map(PathBuf::from).filter(|p| p.is_absolute());
+    let state = given.or_else(|| std::env::home_dir().map(|home| home.join(".local/state")));
+    let folder = state.map(|state| state.join("cairn"));
+    // Without a home that can be written to, the store is the only place there is.
+    let made = |folder: &PathBuf| DirBuilder::new().recursive(true).mode(0o700).create(folder).is_ok();
+    match folder.filter(made) {
+        Some(folder) => StateFile { file: folder.join("trust.json"), former: Some(inside) },
+        None => StateFile { file: inside, former: None },
+    }
+}
+
+/// Seconds since 1970. A clock before that stops everything that depends on it.
+fn now() -> Result<i64> {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH);
+    let seconds = since.ok().and_then(|d| i64::try_from(d.as_secs()).ok());
+    seconds.ok_or_else(|| Failure::failed("this machine's clock is before 1970"))
+}
+
+/// The trusted files, for commands that read no package.
+fn load(global: &Global, project: &Project) -> Result<Trust> {
+    state_file(global, &project::store(global)?).load_trust(&project.root, now()?)
+}

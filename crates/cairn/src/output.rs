@@ -1,0 +1,147 @@
+//! How a build shows itself: a live view on a terminal, plain lines elsewhere, JSON for scripts.
+//!
+//! Progress goes to standard error, results to standard output, so that
+//! `cairn build core/zlib | cut -d' ' -f1` gives the digest and nothing else. With
+//! `--json` every event is one object a line on standard output.
+
+mod estimate;
+mod events;
+mod live;
+mod plain;
+
+pub use cairn_core::text::{count, visible};
+pub use estimate::{Prospect, Tasks};
+pub use events::{members, milliseconds};
+
+use crate::args::{Colour, Global};
+use cairn_build::Progress;
+use cairn_build::progress::Event;
+use cairn_core::json::Value;
+use std::io::IsTerminal;
+
+/// The ways to show things, decided once from the options and the terminal.
+#[derive(Debug, Clone, Copy)]
+pub struct Output {
+    pub json: bool,
+    pub quiet: bool,
+    /// For standard error.
+    pub colours: bool,
+    live: bool,
+}
+
+/// Shows a build's events.
+pub enum View {
+    Json,
+    Nothing,
+    Moving(live::Live),
+    Lines(plain::Plain),
+}
+
+impl Output {
+    pub fn new(global: &Global) -> Output {
+        let terminal = std::io::stderr().is_terminal();
+        let dumb = std::env::var_os("TERM").is_none_or(|t| t == "dumb");
+        let colours = match global.color {
+            Colour::Always => true,
+            Colour::Never => false,
+            Colour::Auto => terminal && !dumb && std::env::var_os("NO_COLOR").is_none(),
+        };
+        Output { json: global.json, quiet: global.quiet, colours, live: terminal && !dumb }
+    }
+
+    /// For a part of a command that tells its own story.
+    pub fn silent(self) -> Output {
+        Output { quiet: true, ..self }
+    }
+
+    /// The receiver of a build's events.
+    pub fn view(&self, prospect: Prospect) -> View {
+        if self.json {
+            View::Json
+        } else if self.quiet {
+            View::Nothing
+        } else if self.live {
+            View::Moving(live::Live::new(self.colours, prospect))
+        } else {
+            View::Lines(plain::Plain::new(prospect))
+        }
+    }
+
+    /// A remark that is no result: standard error, unless quiet or JSON.
+    pub fn note(&self, text: &str) {
+        if !self.quiet && !self.json && !text.is_empty() {
+            eprintln!("{}", visible(text));
+        }
+    }
+}
+
+impl View {
+    /// Shows nothing from now on: somebody else writes to the terminal.
+    pub fn end(&self) {
+        if let View::Moving(live) = self {
+            live.end();
+        }
+    }
+}
+
+impl Progress for View {
+    fn event(&self, event: &Event) {
+        match self {
+            View::Json => events::print(event),
+            View::Nothing => {}
+            View::Moving(live) => live.event(event),
+            View::Lines(lines) => lines.event(event),
+        }
+    }
+}
+
+/// Prints one result as JSON.
+pub fn print_json(value: &Value) {
+    println!("{}", value.visible());
+}
+
+/// `75.2` as `1 m 15 s`, `3.14` as `3.1 s`.
+pub fn duration(seconds: f64) -> String {
+    let whole = seconds.round() as u64;
+    match whole {
+        _ if seconds < 9.95 => format!("{seconds:.1} s"),
+        0..=59 => format!("{whole} s"),
+        60..=3599 => format!("{} m {:02} s", whole / 60, whole % 60),
+        _ => format!("{} h {:02} m", whole / 3600, whole / 60 % 60),
+    }
+}
+
+/// `1536` as `1.5 KiB`.
+pub fn size(bytes: u64) -> String {
+    let units = ["B", "KiB", "MiB", "GiB", "TiB"];
+    let mut value = bytes as f64;
+    let mut unit = 0;
+    while value >= 1024.0 && unit + 1 < units.len() {
+        value /= 1024.0;
+        unit += 1;
+    }
+    if unit == 0 { format!("{bytes} B") } else { format!("{value:.1} {}", units[unit]) }
+}
+
+impl cairn_core::report::Report for Output {
+    fn note(&self, text: &str) {
+        Output::note(self, text);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_and_sizes_read_as_a_person_would_say_them() {
+        let times =
+            [(0.04, "0.0 s"), (9.94, "9.9 s"), (9.96, "10 s"), (59.6, "1 m 00 s"), (3700.0, "1 h 01 m")];
+        for (seconds, text) in times {
+            assert_eq!(duration(seconds), text);
+        }
+        for (bytes, text) in [(1023, "1023 B"), (1536, "1.5 KiB"), (84_547_844, "80.6 MiB")] {
+            assert_eq!(size(bytes), text);
+        }
+    }
+}
