@@ -1,5 +1,5 @@
-# Prints the certificates in Mozilla's certdata.txt that servers may be trusted by, one a line, bytes as \ooo.
-# AFTER (YYMMDD): a root that Mozilla has distrusted since an earlier day has no valid certificates left.
+# Prints each root in Mozilla's certdata.txt that is trusted for servers: a file name, then its bytes as \ooo.
+# A root that was distrusted before AFTER (YYMMDD) has no valid certificates left.
 # The first file lists the labels of blocked roots.
 NR == FNR { blocked["CKA_LABEL UTF8 " $0]; next }
 /^CKA_LABEL/ { label = $0 }
@@ -12,5 +12,9 @@ into == "since" { since = since $0 }
     gsub(/\\06/, "", since)    # the digits of a date
     gsub(/\\070/, "8", since)
     gsub(/\\071/, "9", since)
-    if (since == "" || substr(since, 1, 6) >= AFTER) print certificate
+    split(label, quoted, "\"")
+    name = quoted[2]
+    gsub(/[ \/,]/, "_", name)    # the names that Debian and Alpine use
+    gsub(/[()]/, "=", name)
+    if (since == "" || substr(since, 1, 6) >= AFTER) print name, certificate
 }
