@@ -6,6 +6,7 @@
 //! ```text
 //! tree sha256:9a1b… plain
 //! layer sha256:77aa… 1024
+//! cpu 0.5
 //! seconds 0.3
 //! ```
 //!
@@ -77,6 +78,8 @@ pub struct Record {
     pub layer: Option<(Digest, u64)>,
     /// How long it took.
     pub seconds: f64,
+    /// Its CPU time. Older versions did not record it.
+    pub cpu_seconds: Option<f64>,
 }
 
 impl Record {
@@ -86,6 +89,9 @@ impl Record {
         let mut text = format!("tree {} {kind}\n", self.tree);
         if let Some((digest, size)) = &self.layer {
             text += &format!("layer {digest} {size}\n");
+        }
+        if let Some(seconds) = self.cpu_seconds {
+            text += &format!("cpu {seconds:.6}\n");
         }
         text += &format!("seconds {:.6}\n", self.seconds);
         text.into_bytes()
@@ -103,13 +109,17 @@ impl Record {
                 Some((digest.parse().ok()?, size.parse().ok()?))
             }
         };
+        let cpu_seconds = match lines.next_if(|line| line.starts_with("cpu ")) {
+            None => None,
+            Some(line) => Some(line.strip_prefix("cpu ")?.parse().ok()?),
+        };
         let seconds = lines.next()?.strip_prefix("seconds ")?.parse().ok()?;
         let plain = match kind {
             "plain" => true,
             "removes" => false,
             _ => return None,
         };
-        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds };
+        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds, cpu_seconds };
         lines.next().is_none().then_some(record)
     }
 }
@@ -125,13 +135,14 @@ mod tests {
             plain: false,
             layer: Some((Digest::of(b"layer"), 1024)),
             seconds: 0.25,
+            cpu_seconds: Some(0.5),
         };
         let bytes = whole.encode();
         assert_eq!(Record::decode(&bytes), Some(whole.clone()));
         for length in 0..bytes.len() {
             assert_eq!(Record::decode(&bytes[..length]), None, "cut at {length}");
         }
-        let bare = Record { layer: None, plain: true, ..whole };
+        let bare = Record { layer: None, plain: true, cpu_seconds: None, ..whole };
         assert_eq!(Record::decode(&bare.encode()), Some(bare));
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt;
+use std::time::Duration;
 
 /// The result of a run that could be started.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -15,6 +16,8 @@ pub struct Outcome {
     /// (no leading `/`). Owners of files and directories are on the files themselves,
     /// in the attribute [`crate::OWNER_XATTR`].
     pub owners: BTreeMap<Vec<u8>, (u32, u32)>,
+    /// CPU time of all its processes. `None` if the caller ignores SIGCHLD, which discards it.
+    pub cpu_time: Option<Duration>,
 }
 
 impl Outcome {

@@ -72,6 +72,7 @@ fn carry_out(
     // The other end must close when init ends.
     drop(plan);
     let heard = listen(&init, ours.as_fd(), request, &mut log);
+    let cpu_time = sys::cpu_time_at_exit(&init).ok();
     let ended = waitid(WaitId::PidFd(init.as_fd()), WaitIdOptions::EXITED);
     // Now nobody is left who could write.
     while log.as_mut().is_some_and(Log::copy) {}
@@ -81,7 +82,7 @@ fn carry_out(
         Err(Errno::CHILD) => None,
         ended => ended.map_err(|errno| isolation("wait for the sandbox", errno))?,
     };
-    heard?.outcome(request, ended.map(|status| format!("{status:?}")))
+    heard?.outcome(request, ended.map(|status| format!("{status:?}")), cpu_time)
 }
 
 fn start(plan: &mut Plan) -> Result<OwnedFd, Error> {
@@ -220,14 +221,21 @@ impl Heard {
         }
     }
 
-    fn outcome(self, request: &Request, ended: Option<String>) -> Result<Outcome, Error> {
+    fn outcome(
+        self,
+        request: &Request,
+        ended: Option<String>,
+        cpu_time: Option<Duration>,
+    ) -> Result<Outcome, Error> {
         if let Some((step, index, source)) = self.failed {
             return Err(explain(step, index, source, request));
         }
         let killed = || self.fatal.as_ref().map(|_| Status::Signal(libc::SIGKILL));
         match self.status.or_else(killed) {
             None => Err(Error::Died(ended.unwrap_or_default())),
-            Some(status) => Ok(Outcome { status, reason: self.fatal.or(self.tried), owners: self.owners }),
+            Some(status) => {
+                Ok(Outcome { status, reason: self.fatal.or(self.tried), owners: self.owners, cpu_time })
+            }
         }
     }
 }

@@ -6,6 +6,7 @@
 
 use std::ffi::c_char;
 use std::os::fd::{AsFd, AsRawFd, BorrowedFd, FromRawFd, OwnedFd, RawFd};
+use std::time::Duration;
 
 use rustix::io::Errno;
 use rustix::mm::{MapFlags, MremapFlags, ProtFlags, mmap_anonymous, mremap, munmap};
@@ -116,6 +117,19 @@ pub fn can_fork(stack: &mut [u8]) -> bool {
     let pid = unsafe { libc::clone(entry, top as *mut libc::c_void, flags, std::ptr::null_mut()) };
     let pid = Pid::from_raw(pid.max(0));
     pid.is_some_and(|pid| rustix::process::waitpid(Some(pid), WaitOptions::empty()).is_ok())
+}
+
+/// Waits until the child has ended, without reaping it. Returns the CPU time, user and system, of
+/// the child and of all processes that it waited for.
+pub fn cpu_time_at_exit(pidfd: impl AsFd) -> Result<Duration> {
+    // SAFETY: the structure holds only integers, for which zero is valid.
+    let mut usage: libc::rusage = unsafe { std::mem::zeroed() };
+    let options = (libc::WEXITED | libc::WNOWAIT) as usize;
+    let args = [libc::P_PIDFD as usize, fd_arg(&pidfd), 0, options, &raw mut usage as usize, 0];
+    // SAFETY: the kernel writes only `usage`, which outlives the call; Linux accepts a null `infop`.
+    unsafe { call(libc::SYS_waitid, args) }?;
+    let duration = |time: libc::timeval| Duration::new(time.tv_sec as u64, time.tv_usec as u32 * 1000);
+    Ok(duration(usage.ru_utime) + duration(usage.ru_stime))
 }
 
 /// End this process at once, without running destructors.

@@ -37,13 +37,17 @@ impl Package<'_> {
         let (layers, steps) = match self.engine.options.foreign {
             None => {
                 let mut build = Build::new(self, &plan, true)?;
-                (build.run()?.layers, Some(StepTime::sum(&build.take_times())))
+                (build.run()?.layers, Some(build.take_times()))
             }
             Some(foreign) => (self.build_with(foreign, &plan)?, None),
         };
         let config = &plan.stages.last().expect("a plan ends with its target").config;
         let mut built = self.seal(config, &layers, started)?;
-        built.steps = steps.unwrap_or(built.seconds);
+        if let Some(steps) = steps {
+            built.steps = StepTime::sum(&steps);
+            built.record.cpu_milliseconds =
+                StepTime::cpu_sum(&steps).map(|seconds| (seconds * 1000.0) as i64);
+        }
         let store = &self.engine.store;
         store.put_step(&BuildRecord::key(&self.definition), &built.record.encode())?;
         Ok(built)
@@ -133,6 +137,7 @@ impl Package<'_> {
             origin: Origin::Built,
             finished: now.as_secs() as i64,
             milliseconds: started.elapsed().as_millis() as i64,
+            cpu_milliseconds: None,
             host: host_facts(self.engine.trees.ownership(), self.engine.options.circumstances.cpus),
         }
     }

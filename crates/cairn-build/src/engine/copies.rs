@@ -28,7 +28,7 @@ impl Build<'_> {
             && self.stackable(from, &files.chain)?
         {
             files.chain.stack(from);
-            self.done(at, 0.0, true);
+            self.done(at, None, true);
             return Ok(());
         }
         let below = self.package.engine.trees.view(&files.chain)?;
@@ -71,7 +71,7 @@ impl Build<'_> {
             let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
             copy.run(&from, &mut upper)?;
             build.origins = upper.take_origins();
-            Ok(Made { links: upper.finish()?, plain: true })
+            Ok(Made::by_copying(upper.finish()?))
         })
     }
 
@@ -158,7 +158,7 @@ impl Build<'_> {
                 copy.bytes(&mut upper, name, &mut Content::File(&file), 0o600, origin.finish())?;
             }
             build.origins = upper.take_origins();
-            Ok(Made { links: upper.finish()?, plain: true })
+            Ok(Made::by_copying(upper.finish()?))
         })
     }
 
@@ -182,7 +182,7 @@ impl Build<'_> {
         let below = self.package.engine.trees.view(&files.chain)?;
         let there = below.locate(op.path.as_bytes())?.1;
         if at.output == Output::Tree && there.is_some_and(|node| node.meta.is_dir()) {
-            self.done(at, 0.0, true);
+            self.done(at, None, true);
             return Ok(());
         }
         let owner = op.owner.as_ref().map(|who| users::resolve(who, &below)).transpose()?;
@@ -192,7 +192,7 @@ impl Build<'_> {
         self.produce(at, key.finish(), files, |_, root| {
             let mut upper = Upper::new(root.to_owned(), &below)?;
             upper.make_directories(op.path.as_bytes(), owner.unwrap_or((0, 0)))?;
-            Ok(Made { links: upper.finish()?, plain: true })
+            Ok(Made::by_copying(upper.finish()?))
         })
     }
 }

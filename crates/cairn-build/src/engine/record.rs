@@ -46,6 +46,8 @@ pub struct BuildRecord {
     pub finished: i64,
     /// How long it took, in milliseconds.
     pub milliseconds: i64,
+    /// The CPU time of its steps, cached ones included, if all of them were measured.
+    pub cpu_milliseconds: Option<i64>,
     /// Facts of the machine: kernel, number of processors, root or user.
     pub host: Vec<(String, String)>,
 }
@@ -80,6 +82,7 @@ impl BuildRecord {
             ("origin", text(origin)),
             ("finished", Value::from(self.finished)),
             ("milliseconds", Value::from(self.milliseconds)),
+            ("cpuMilliseconds", self.cpu_milliseconds.map_or(Value::Null, Value::from)),
             ("host", Value::object(host)),
         ]);
         let mut bytes = value.compact().into_bytes();
@@ -114,6 +117,7 @@ impl BuildRecord {
             },
             finished: number("finished")?,
             milliseconds: number("milliseconds")?,
+            cpu_milliseconds: number("cpuMilliseconds"),
             host: host
                 .iter()
                 .map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned())))
@@ -157,6 +161,7 @@ mod tests {
             origin: Origin::Built,
             finished: 1_700_000_000,
             milliseconds: 1234,
+            cpu_milliseconds: Some(2345),
             host: vec![("kernel".into(), "6.1 \"odd\"".into())],
         };
         assert_eq!(BuildRecord::decode(&record.encode()), Some(record.clone()));

@@ -178,7 +178,7 @@ impl Build<'_> {
             ownership::write_down(root, user, &mut links)?;
         }
         let plain = layer::capture(root, ownership, user, &mut links)?;
-        Ok(Made { links, plain })
+        Ok(Made { links, plain, command_cpu_time: outcome.cpu_time })
     }
 
     /// Makes what the writable mounts bind.

@@ -16,7 +16,7 @@ use std::fs;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, PoisonError};
-use std::time::{Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use cairn_core::digest::Digest;
 use cairn_core::image;
@@ -84,6 +84,8 @@ pub struct StepTime {
     pub place: String,
     /// Wall time, 0 if there was nothing to execute; `None` if it has not run here.
     pub seconds: Option<f64>,
+    /// CPU time, which other load on the machine does not inflate; `None` if it was not measured.
+    pub cpu_seconds: Option<f64>,
     /// It was there already.
     pub cached: bool,
 }
@@ -92,6 +94,11 @@ impl StepTime {
     /// How long steps took in sum.
     pub fn sum(steps: &[Self]) -> f64 {
         steps.iter().filter_map(|step| step.seconds).fold(0.0, |a, b| a + b)
+    }
+
+    /// The CPU time of the steps, if all of them were measured.
+    pub fn cpu_sum(steps: &[Self]) -> Option<f64> {
+        steps.iter().map(|step| step.cpu_seconds).sum()
     }
 }
 
@@ -123,6 +130,20 @@ pub struct Made {
     pub links: LinkOwners,
     /// Nothing below is removed.
     pub plain: bool,
+    /// The CPU time of the step's command, if it could be measured.
+    pub command_cpu_time: Option<Duration>,
+}
+
+impl Made {
+    /// The result of a step that only adds files and runs no command.
+    pub fn by_copying(links: LinkOwners) -> Self {
+        Self { links, plain: true, command_cpu_time: Some(Duration::ZERO) }
+    }
+}
+
+/// The CPU time of this thread, which builds one package at a time.
+fn thread_cpu_time() -> Duration {
+    rustix::time::clock_gettime(rustix::time::ClockId::ThreadCPUTime).try_into().unwrap_or_default()
 }
 
 impl<'a> Build<'a> {
@@ -175,18 +196,26 @@ impl<'a> Build<'a> {
                 if self.index > times.len() {
                     let at = At { stage, step, output: Output::Tree };
                     let step = self.shown(at);
-                    times.push(StepTime { step, place: self.place(at), seconds: None, cached: false });
+                    times.push(StepTime {
+                        step,
+                        place: self.place(at),
+                        seconds: None,
+                        cpu_seconds: None,
+                        cached: false,
+                    });
                 }
             }
         }
         times
     }
 
-    /// Notes and tells that a step is done.
-    pub(super) fn done(&mut self, at: At<'_>, seconds: f64, cached: bool) {
+    /// Notes and tells that a step is done. It has no record if there was nothing to execute.
+    pub(super) fn done(&mut self, at: At<'_>, record: Option<&Record>, cached: bool) {
+        let (seconds, cpu_seconds) =
+            record.map_or((0.0, Some(0.0)), |record| (record.seconds, record.cpu_seconds));
         let step = self.shown(at);
         let place = self.place(at);
-        self.times.push(StepTime { step: step.clone(), place, seconds: Some(seconds), cached });
+        self.times.push(StepTime { step: step.clone(), place, seconds: Some(seconds), cpu_seconds, cached });
         self.package.tell(&match cached {
             true => Event::StepCached { step, seconds },
             false => Event::StepFinished { step, seconds },
@@ -382,13 +411,13 @@ impl<'a> Build<'a> {
         make: impl FnOnce(&mut Self, &Path) -> Result<Made, Cause>,
     ) -> Result<(), Cause> {
         if let Some(record) = self.known(&key)? {
-            self.done(at, record.seconds, true);
+            self.done(at, Some(&record), true);
             self.found.extend([key, Origins::key(&record.tree)]);
             add(files, &record);
             return Ok(());
         }
         self.may_execute()?;
-        let started = Instant::now();
+        let (started, cpu_before) = (Instant::now(), thread_cpu_time());
         self.package.tell(&Event::StepStarted(self.shown(at)));
         let engine = self.package.engine;
         let tmp = engine.store.tmp_dir()?;
@@ -399,7 +428,7 @@ impl<'a> Build<'a> {
             add_mount_points(&root, &engine.trees.view(&files.chain)?)?;
         }
         let tree = if engine.reuses(self.package.name) { key } else { fresh(&key) };
-        let mut record = Record { tree, plain: made.plain, layer: None, seconds: 0.0 };
+        let mut record = Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None };
         if at.output != Output::Tree {
             let layer = self.layer(at, &root, &made.links, &files.chain)?;
             record.layer = Some((layer.digest, layer.size));
@@ -412,9 +441,11 @@ impl<'a> Build<'a> {
         }
         engine.trees.commit(&root, &record.tree, made.links)?;
         record.seconds = started.elapsed().as_secs_f64();
+        let own_cpu_time = thread_cpu_time().saturating_sub(cpu_before);
+        record.cpu_seconds = made.command_cpu_time.map(|command| (command + own_cpu_time).as_secs_f64());
         engine.store.put_step(&key, &record.encode())?;
         add(files, &record);
-        self.done(at, record.seconds, false);
+        self.done(at, Some(&record), false);
         Ok(())
     }
 

@@ -154,7 +154,7 @@ impl Trees {
             self.store.unpack(digest)?;
         }
         let plain = crate::layer::is_plain(&self.store.tree_path(digest))?;
-        let record = Record { tree: *digest, plain, layer: None, seconds: 0.0 };
+        let record = Record { tree: *digest, plain, layer: None, seconds: 0.0, cpu_seconds: None };
         self.store.put_step(&key, &record.encode())?;
         Ok(Tree { id: *digest, plain })
     }

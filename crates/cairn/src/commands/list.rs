@@ -38,7 +38,12 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
         }
     }
     if output.json {
-        found.iter().for_each(|listed| print_json(&Value::object(members(listed))));
+        for listed in &found {
+            let cpu_ms = finished.get(&listed.package.name).and_then(|built| built.record.cpu_milliseconds);
+            let mut members = members(listed);
+            members.push(("cpu_ms", cpu_ms.map_or(Value::Null, Value::from)));
+            print_json(&Value::object(members));
+        }
         return Ok(());
     }
     let width = |text: fn(&Listed) -> usize| found.iter().map(text).max().unwrap_or(0);

@@ -65,7 +65,8 @@ pub fn times(global: &Global, text: &str, output: Output) -> Result<()> {
 
 fn one(time: &StepTime) -> Value {
     let ms = time.seconds.map_or(Value::Null, milliseconds);
-    let rest = [("place", Value::from(time.place.as_str())), ("ms", ms)];
+    let cpu_ms = time.cpu_seconds.map_or(Value::Null, milliseconds);
+    let rest = [("place", Value::from(time.place.as_str())), ("ms", ms), ("cpu_ms", cpu_ms)];
     Value::object([("event", Value::from("time"))].into_iter().chain(members(&time.step)).chain(rest))
 }
 
@@ -109,6 +110,7 @@ mod tests {
             step: Step { package: package.clone(), stage: stage.into(), index, total: 4, text: text.into() },
             place: format!("Containerfile:{index}"),
             seconds,
+            cpu_seconds: None,
             cached: true,
         };
         let steps = vec![

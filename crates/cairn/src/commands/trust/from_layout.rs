@@ -119,6 +119,7 @@ pub(super) fn record(image: &Image, subject: &Subject) -> std::result::Result<Bu
         origin: Origin::Imported,
         finished: 0,
         milliseconds: 0,
+        cpu_milliseconds: None,
         host: Vec::new(),
     })
 }
