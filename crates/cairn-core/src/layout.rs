@@ -58,17 +58,25 @@ pub enum Error {
 /// what has been written to `out` must be thrown away.
 pub fn export<W: Write>(store: &Store, images: &[(String, Digest)], out: W) -> Result<(), Error> {
     let named = named(store, images)?;
-    let mut writer = Writer::new(gzip::Stored::new(out)?);
+    Ok(write_tar(store, &named, gzip::Stored::new(out)?)?.finish()?.flush()?)
+}
+
+/// Like [`export`], without the gzip wrapper: scanners, crane and oras read only a plain tar.
+pub fn export_tar<W: Write>(store: &Store, images: &[(String, Digest)], out: W) -> Result<(), Error> {
+    Ok(write_tar(store, &named(store, images)?, out)?.flush()?)
+}
+
+fn write_tar<W: Write>(store: &Store, named: &BTreeMap<Reference, Loaded>, out: W) -> Result<W, Error> {
+    let mut writer = Writer::new(out);
     directory(&mut writer, "blobs")?;
     directory(&mut writer, "blobs/sha256")?;
     for (digest, size) in blobs(named.values()) {
         copy_blob(store, &mut writer, &digest, size)?;
     }
-    document(&mut writer, "index.json", &index(&named))?;
-    document(&mut writer, "manifest.json", &docker_manifest(&named))?;
+    document(&mut writer, "index.json", &index(named))?;
+    document(&mut writer, "manifest.json", &docker_manifest(named))?;
     document(&mut writer, "oci-layout", &version())?;
-    writer.finish()?.finish()?.flush()?;
-    Ok(())
+    Ok(writer.finish()?)
 }
 
 /// Makes `dir` an OCI layout of these images, whose blobs stay in the store.

@@ -100,7 +100,7 @@ pub struct Finished {
 pub struct Export {
     /// The package: python, core/python or packages/core/python
     pub name: String,
-    /// The file to write, or - for standard output
+    /// The file to write, or - for standard output. NAME.tar is a plain tar, anything else is gzipped
     pub file: PathBuf,
     /// Also call the image localhost/GROUP/NAME, a name that Docker looks up in no registry
     #[arg(long)]

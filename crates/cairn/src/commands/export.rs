@@ -33,7 +33,11 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
         return Ok(());
     }
     let writing = format!("write {}", args.file.display());
-    let write = |out: &mut dyn Write| layout::export(&engine.store, &image, out).map_err(doing(&writing));
+    let is_tar = args.file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("tar"));
+    let write = |out: &mut dyn Write| {
+        let export = if is_tar { layout::export_tar } else { layout::export };
+        export(&engine.store, &image, out).map_err(doing(&writing))
+    };
     // A device or a named pipe takes the bytes, and must not be replaced.
     if fs::metadata(&args.file).is_ok_and(|found| !found.is_file() && !found.is_dir()) {
         let stream = File::options().write(true).open(&args.file).map_err(doing(&writing))?;
