@@ -10,7 +10,7 @@
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/releasing.md)
 #   make bench                time cairn beside Docker and Buildah, and write docs/performance.md
 #
-# ENGINE=docker|podman|buildah builds with that engine; PLAIN=1 with no tool of ours.
+# ENGINE=docker|podman|buildah builds with that engine; add PLAIN=1 to build without cairn (docs/engines.md).
 
 CAIRN ?= target/release/cairn
 ENGINE ?= embedded
@@ -45,13 +45,16 @@ remote: tool
 	    --target x86_64-unknown-linux-gnu
 	@ln -sf ../x86_64-unknown-linux-gnu/release/cairn target/release/cairn-worker
 
-build: tool
-	$(CAIRN) build --engine $(ENGINE) $(CAIRN_FLAGS)
-
 ifdef PLAIN
+build:
+	ENGINE=$(filter-out embedded,$(ENGINE)) plain/build
+
 out/%.tgz: FORCE
 	ENGINE=$(filter-out embedded,$(ENGINE)) plain/build $@
 else
+build: tool
+	$(CAIRN) build --engine $(ENGINE) $(CAIRN_FLAGS)
+
 out/%.tgz: builder FORCE
 	$(CAIRN) export --local --engine $(ENGINE) $(CAIRN_FLAGS) $* $@
 endif

@@ -1,80 +1,207 @@
-# Says a Containerfile in the words of the oldest engines. The folder DIR gets: Containerfile; add, a
-# list of files for the image localhost/plain/add; and for pack.sh created, before, env, labels. What
-# it cannot say it refuses. With ANY=1 the last stage may be any: somebody else packs the image.
-function die(why) { print "plain: " why ": needs cairn, or BuildKit" > "/dev/stderr"; exit failed = 1 }
-function put(line) { print line > (DIR "/Containerfile") }
-function add(what) { print ++n, what > (DIR "/add"); return "COPY --from=localhost/plain/add " own "/" n "/" }
-BEGIN { printf "" > (DIR "/add"); ENTRY = "{\"created\":\"1970-01-01T00:00:00Z\",\"created_by\":%s,\"comment\":\"buildkit.dockerfile.v0\",\"empty_layer\":true}," }
-function json(s) { if (!ANY && s ~ /["\\<>&]/) die(s); return "\"" s "\"" }
-function flag(name,   v) { # its value; the flag is taken out of the line
-    if (!match($0, "--" name "=[^ ]+ +")) return ""
-    v = substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 3); sub(/ +$/, "", v)
-    $0 = substr($0, 1, RSTART - 1) substr($0, RSTART + RLENGTH); return v
+# Turns the steps from parse.awk into a Containerfile that the oldest supported engines can build. These have no
+# --checksum, --chmod or here-documents, so such files are prepared on the host and copied from an image of their own.
+# Instructions that change no file, such as LABEL and CMD, are left to config.awk. Writes into the directory $WORK:
+#
+#   Containerfile  with @BUILD@ where plain/run-engine puts the name of the build
+#   inputs         what to prepare: kind (download, copy, add, heredoc or directory), path, mode, origin
+#   needs          the packages that it is built from
+#   sources        its downloads: hash and location
+
+BEGIN {
+    FS = OFS = "\037"
+    WORK = ENVIRON["WORK"]
+    FIRST_SOURCE = 8
+    printf "" > (WORK "/inputs")
+    printf "" > (WORK "/needs")
+    printf "" > (WORK "/sources")
 }
-function get(name,   at) { # as the stage sees it, or one that it stands on
-    for (at = stage; at != "" && !((at, name) in value); at = below[at]) ;
-    return at != "" && value[at, name] != "" ? value[at, name] : name ~ /_MIRROR$/ ? "${" name "}" : ""
+
+$1 == "FROM" {
+    stage = $3
+    in_image = $4
+    # Every instruction costs the engine a commit, so settings are held back until a RUN needs them.
+    settings[stage] = settings[$2]
+    variables[stage] = variables[$2]
+    # Podman would give a layer to a stage without steps, so a stage stands for its base until its first step.
+    stands_for[stage] = image($2)
+    open_batch = ""
 }
-function expand(s,   out, name) {
-    while (match(s, /[$]([A-Za-z_][A-Za-z_0-9]*|[{][A-Za-z_][A-Za-z_0-9]*[}])/)) {
-        name = substr(s, RSTART + 1, RLENGTH - 1); gsub(/[{}]/, "", name)
-        out = out substr(s, 1, RSTART - 1) get(name); s = substr(s, RSTART + RLENGTH)
+
+$1 == "ENV" || $1 == "SET" || $1 == "DEFAULT" {
+    # An ARG becomes an ENV, because only BuildKit passes arguments on to later stages.
+    for (i = 2; i <= NF; i++) {
+        equals = index($i, "=")
+        variables[stage] = variables[stage] " " substr($i, 1, equals) quote(substr($i, equals + 1))
     }
-    return out s
 }
-function pairs(s,   name, v, all) { # NAME=VALUE words, as the history has them: expanded, unquoted
-    while (match(s, /^[^ =]+(=("[^"\\]*"|'[^']*'|[^ "']*))?/)) {
-        name = v = substr(s, 1, RLENGTH); s = substr(s, RLENGTH + 1); sub(/^ +/, "", s)
-        sub(/=.*/, "", name); all = all " " name
-        if (!sub(/^[^=]*=/, "", v)) { value[stage, name] = value["", name]; continue }
-        v = v ~ /^'/ ? v : expand(v); gsub(/^["']|["']$/, "", v); all = all "=" v
-        if (op == "LABEL") labels = labels json(name) ":" json(v) "\n"; else value[stage, name] = v
-        if (op == "ENV" && name == "PATH") path = v; else if (op == "ENV") env = env "," json(name "=" v)
-    }
-    return s == "" ? op all : die(op " " s)
+
+$1 == "USER" {
+    settings[stage] = settings[stage] "USER " $2 "\n"
 }
-function text(word,   name, body, here) { # a here-document: a file with what follows up to its name
-    name = substr(word, 3); gsub(/["']/, "", name); here = DIR "/text" (n + 1); printf "" > here
-    while ((getline body) > 0 && body != name) {
-        if (word !~ /["']/ && body ~ /\\/) die(body)
-        print (word ~ /["']/ ? body : expand(body)) > here
-    }
-    close(here); return add("text 644 " name " " here) name
+
+$1 == "SHELL" {
+    list = json($2)
+    for (i = 3; i <= NF; i++)
+        list = list ", " json($i)
+    settings[stage] = settings[stage] "SHELL [" list "]\n"
 }
-/^[ \t]*(#|$)/ { next }
-{ while (/\\[ \t]*$/ && (getline more) > 0) if (more !~ /^[ \t]*(#|$)/) { sub(/\\[ \t]*$/, ""); $0 = $0 more } }
-{ op = toupper($1); sub(/^[ \t]*[A-Za-z]+[ \t]*/, ""); own = "" }
-op ~ /^(RUN|COPY|ADD)$/ && /^--(mount|parents|exclude|unpack)/ || op ~ /^(RUN|ADD)$/ && /(^|[ \t])<<-?["']?[A-Za-z_]/ { die(op " " $0) }
-op == "FROM" {
-    base = $1; env = labels = before = refused = ""; copies = 0; user = users[base]; cwd = cwds[base]
-    path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"; stage = NF == 3 ? $3 : "stage-" ++stages
-    if (base == "scratch") value[stage, "PATH"] = path; else below[stage] = base
-    args[stage] = args[base] # only BuildKit hands them down
-    put("FROM " (/\// ? "localhost/plain/" : "") base " AS " stage args[stage])
+
+$1 == "WORKDIR" {
+    # Engines disagree on the owner of a new working directory, so it is created by a COPY.
+    make_parents($2, $3, $4)
+    if ($2 != "/")
+        make_directory($2, $3)
+    settings[stage] = settings[stage] "WORKDIR " quote($2) "\n"
 }
-op == "ARG" { args[stage] = args[stage] "\nARG " $0 }
-op ~ /^(ARG|ENV|LABEL)$/ { before = before sprintf(ENTRY, json(pairs($0))) }
-op ~ /^(COPY|ADD)$/ {
-    sub(/--link +/, ""); mode = flag("chmod"); hash = flag("checksum"); own = flag("chown"); from = flag("from")
-    created = op (own ? " --chown=" own : "") (mode ? " --chmod=" mode : "") " " expand($0) " # buildkit"
-    own = own ? "--chown=" own " " : ""; file = expand($1); sub(/.*\//, "", file); copies++
-    if (mode && !hash && (from || NF != 2)) die(created)
-    if ($1 ~ /^<</) {
-        if (NF != 2 || mode || $1 !~ /^<<["']?[A-Za-z_]+["']?$/) die(created)
-        put(text($1) " " $2)
-    } else if (hash) put(add("fetch " (mode ? mode : 600) " " file " " substr(hash, 8) " " expand($1)) file " " $2)
-    else if (mode) put(add("copy " mode " " file " " $1) file " " $2)
-    else put(op " " (from ? "--from=" : "") (from ~ /\// ? "localhost/plain/" : "") from " " own $0)
+
+$1 == "RUN" {
+    if (variables[stage] != "")
+        emit("ENV" variables[stage])
+    emit(settings[stage] "RUN " $2)
+    settings[stage] = ""
+    variables[stage] = ""
 }
-op == "WORKDIR" { # engines disagree on its owner: an empty folder is copied there before
-    cwd = /^\// ? $1 : cwd "/" $1; own = user ? "--chown=" user " " : ""; if (cwd != "/") put(add("folder") "empty/ " cwd "/")
+
+$1 == "COPY" || $1 == "ADD" {
+    from = $2
+    owner = $3
+    mode = $4
+    checksum = $5
+    heredoc = $6
+    destination = absolute($7, $NF)
+    make_parents(destination, owner, $7)
+    if (checksum != "")
+        copy_download()
+    else if (heredoc != "")
+        copy_heredoc()
+    else if (mode != "" || $1 == "ADD")
+        copy_prepared()
+    else
+        copy_directly()
 }
-op == "RUN" { sub(/--network=none +/, ""); if (!law[stage]++) put("ENV LC_ALL=C TZ=UTC SOURCE_DATE_EPOCH=0") }
-op !~ /^(FROM|COPY|ADD|)$/ { put(op " " $0); if (op !~ /^(ARG|ENV|LABEL)$/) refused = op }
-{ if (op == "USER") user = expand($0); users[stage] = user; cwds[stage] = cwd }
+
 END {
-    if (failed) exit 1
-    if (!ANY && (base != "scratch" || copies != 1 || refused)) die("not FROM scratch and one COPY as last stage " refused)
-    printf "%s", before > (DIR "/before"); printf "%s", labels > (DIR "/labels")
-    print created > (DIR "/created"); print "\"Env\":[" json("PATH=" path) env "]" > (DIR "/env")
+    begin_stage()
+}
+
+function begin_stage() {
+    if (stands_for[stage] != stage)
+        print "FROM " stands_for[stage] " AS " stage > (WORK "/Containerfile")
+    stands_for[stage] = stage
+}
+
+function emit(line) {
+    begin_stage()
+    print line > (WORK "/Containerfile")
+    open_batch = ""
+}
+
+# The engine's name for a stage or package.
+function image(name) {
+    if (name in stands_for)
+        return stands_for[name]
+    if (name !~ /\//)
+        return name
+    if (!needed[name]++)
+        print name > (WORK "/needs")
+    return "@BUILD@/" name
+}
+
+# Asks for a file in the image of inputs, and returns its path there.
+function input(kind, name, mode, origin) {
+    print kind, name, mode, origin > (WORK "/inputs")
+    return "/" name
+}
+
+function copy(from, owner, sources, destination,    flags) {
+    if (from != "")
+        flags = " --from=" from
+    if (owner != "")
+        flags = flags " --chown=" owner
+    emit("COPY" flags " [" sources ", " path(destination) "]")
+}
+
+function make_directory(name, owner) {
+    copy("@BUILD@/inputs", owner, path(input("directory", "empty", "", "") "/"), name "/")
+}
+
+# Docker gives new parent directories to root in spite of --chown, so they are created one by one. The final image
+# cannot have these extra layers. The working directory and its parents exist already.
+function make_parents(name, owner, working_directory) {
+    if (in_image || owner == "" || !sub(/\/[^\/]+\/?$/, "", name) || index(working_directory "/", name "/") == 1)
+        return
+    make_parents(name, owner, working_directory)
+    if (!made[stage, name]++)
+        make_directory(name, owner)
+}
+
+function copy_directly(    i, sources) {
+    for (i = FIRST_SOURCE; i < NF; i++)
+        sources = sources ", " path($i)
+    copy(image(from), owner, substr(sources, 3), destination)
+}
+
+function copy_prepared(    i, sources) {
+    for (i = FIRST_SOURCE; i < NF; i++)
+        sources = sources ", " path(input($1 == "ADD" ? "add" : "copy", NR "/" i, mode, $i) "/" basename($i))
+    copy("@BUILD@/inputs", owner, substr(sources, 3), destination)
+}
+
+function copy_heredoc(    file) {
+    file = input("heredoc", NR "/" substr($FIRST_SOURCE, 3), mode == "" ? 644 : mode, heredoc)
+    copy("@BUILD@/inputs", owner, path(file), destination)
+}
+
+# Consecutive downloads into one directory share a COPY: a list of crates is longer than Docker's limit of 125 layers.
+function copy_download(    hash, name) {
+    hash = tolower(substr(checksum, length("sha256:") + 1))
+    print hash " " $FIRST_SOURCE > (WORK "/sources")
+    name = $FIRST_SOURCE
+    sub(/[?#].*/, "", name)
+    name = basename(name)
+    if (in_image || destination !~ /\/$/) {
+        batch = NR
+        copy("@BUILD@/inputs", owner, path("/" batch "/" name), destination)
+    } else if (open_batch != owner FS destination) {
+        batch = NR
+        copy("@BUILD@/inputs", owner, path("/" batch "/*"), destination)
+        open_batch = owner FS destination
+    }
+    input("download", batch "/" name, mode == "" ? 600 : mode, hash)
+}
+
+function absolute(directory, name) {
+    if (name !~ /^\//)
+        name = directory "/" name
+    sub(/\/\.$/, "/", name)
+    gsub(/\/(\.?\/)+/, "/", name)
+    return name
+}
+
+function basename(name) {
+    sub(/\/+$/, "", name)
+    sub(/.*\//, "", name)
+    return name
+}
+
+# Puts a backslash before each of the given characters.
+function escape(text, characters,    i, character, escaped) {
+    for (i = 1; i <= length(text); i++) {
+        character = substr(text, i, 1)
+        escaped = escaped (index(characters, character) ? "\\" : "") character
+    }
+    return escaped
+}
+
+function json(text) {
+    return "\"" escape(text, "\"\\") "\""
+}
+
+# quote() and path() keep the engine from expanding a value a second time.
+function quote(text) {
+    return "\"" escape(text, "\"\\$") "\""
+}
+
+function path(text) {
+    return json(escape(text, "\"'\\$"))
 }

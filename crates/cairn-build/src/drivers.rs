@@ -2,8 +2,8 @@
 //!
 //! ```text
 //! Containerfile, its files ─┐
-//! sources of the store ─────┼─> plain/build ──> the engine's archive ──> canonical layers
-//! images it is built from ──┘   (ONLY=tar)                               compared with the plan
+//! sources of the store ─────┼─> plain/run-engine ──> the engine's archive ──> canonical layers
+//! images it is built from ──┘                                                 compared with the plan
 //! ```
 //!
 //! Another engine is a witness: it decides what the files are, and nothing else. It is driven by
@@ -14,7 +14,6 @@
 pub mod foreign;
 pub mod normal;
 
-use std::collections::HashMap;
 use std::fs::{self, File};
 use std::io::{self, BufReader, BufWriter, Read, Write};
 use std::os::unix::fs::{PermissionsExt, symlink};
@@ -27,7 +26,7 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Mode, Op, Plan, Step};
 use cairn_core::store::{self, Store, TempDir};
-use cairn_core::tar::{Accept, Entry, Kind, ReadError, Reader};
+use cairn_core::tar::{Accept, Kind, ReadError, Reader};
 use cairn_core::tree::{FileKind, Package};
 use cairn_packed::Packing;
 
@@ -38,15 +37,14 @@ pub use foreign::Foreign;
 /// The longest list of layers in a docker-archive, in bytes.
 const MAX_MANIFEST: u64 = 1 << 20;
 
-/// Empty files that engines leave in `/etc`.
-const LEFT: [&[u8]; 3] = [b"hosts", b"hostname", b"resolv.conf"];
-
 /// Why another engine's build gives no image.
 #[derive(Debug, thiserror::Error)]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum DriverError {
     #[error(transparent)]
     Unsupported(#[from] Unsupported),
+    #[error("{0}")]
+    Refused(String),
     #[error("{0}")]
     Engine(#[from] foreign::ForeignError),
     #[error("the image {0} is not in the store")]
@@ -108,21 +106,25 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
     let (below, steps) = wanted(order)?;
     let tmp = order.store.tmp_dir()?;
     let script = foreign::Script::new(tmp.path())?;
-    copy_package(order.package, order.plan, &script.package())?;
+    copy_package(order.package, &script.package())?;
     for image in order.package.needs.images.keys() {
         let ImageRef::Package(name) = image else { return Err(DriverError::NoImage(image.clone())) };
         // What only a stage needs that nobody needs is not there.
-        let Some((digest, _)) = (order.image)(image) else { continue };
-        let mut out = BufWriter::with_capacity(1 << 20, File::create(script.image(name))?);
+        let Some((digest, image)) = (order.image)(image) else { continue };
+        let archive = File::create(script.add_dependency(name, &image.config)?)?;
+        let mut out = BufWriter::with_capacity(1 << 20, archive);
         layout::export(order.store, &[(format!("{name}:plain"), digest)], &mut out)?;
         out.flush()?;
+    }
+    if let Some(reason) = script.translate(&without_modes(&order.package.recipe.text, order.plan))? {
+        return Err(DriverError::Refused(reason));
     }
     for step in order.plan.stages.iter().flat_map(|stage| &stage.steps) {
         if let Op::Fetch(fetch) = &step.op {
             let path = order.sources.fetch(&fetch.source, &fetch.checksum, &mut |_, _| {})?;
             let link = script.source(&fetch.checksum);
             if !link.exists() {
-                symlink(path, link)?;
+                symlink(std::path::absolute(path)?, link)?;
             }
         }
     }
@@ -137,8 +139,7 @@ pub fn refuses(package: &Package, plan: &Plan, store: &Store) -> Result<Option<S
     }
     let tmp = store.tmp_dir()?;
     let script = foreign::Script::new(tmp.path())?;
-    copy_package(package, plan, &script.package())?;
-    Ok(script.refusal()?)
+    Ok(script.translate(&without_modes(&package.recipe.text, plan))?)
 }
 
 /// What the engines do in different ways, so that nobody could compare the result.
@@ -190,7 +191,7 @@ fn wanted<'a>(order: &Order<'a>) -> Result<(Vec<image::Layer>, Vec<&'a Step>), D
 }
 
 /// The package as somebody with the usual umask has it: a definition digest knows two modes.
-fn copy_package(package: &Package, plan: &Plan, target: &Path) -> io::Result<()> {
+fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
     fs::create_dir_all(target)?;
     for entry in &package.files {
         let to = target.join(&entry.path);
@@ -207,8 +208,7 @@ fn copy_package(package: &Package, plan: &Plan, target: &Path) -> io::Result<()>
             FileKind::EmptyDir => fs::create_dir_all(&to)?,
         }
     }
-    let recipe = fs::read_to_string(package.dir.join("Containerfile"))?;
-    fs::write(target.join("Containerfile"), without_modes(&recipe, plan))
+    Ok(())
 }
 
 /// The `--chmod` that a layer gets here, since the oldest engines have none: where its step copies
@@ -260,9 +260,9 @@ fn layers(
     if names.len() != want && (want, names.len()) != (0, 1) {
         return Err(DriverError::Layers { have: names.len(), want });
     }
-    let mut seen = HashMap::new();
+    let mut stack = normal::Stack::default();
     for layer in below {
-        strange(order.store, layer, &mut seen)?;
+        stack.inherit(BufReader::with_capacity(1 << 20, order.store.open_blob(&layer.digest)?))?;
     }
     for (name, step) in names[below.len()..].iter().zip(steps) {
         let from = open_layer(&saved.join(name))?;
@@ -270,13 +270,13 @@ fn layers(
         let file = File::options().read(true).write(true).create_new(true).open(&scratch)?;
         fs::remove_file(scratch)?;
         let writer = BufWriter::with_capacity(1 << 20, order.store.blob_writer()?);
-        let is_there = |entry: &Entry| seen.get(&entry.path).is_some_and(|(old, _)| old == entry);
-        let mut writer = normal::normalise(from, file, writer, own_mode(step), is_there)?;
+        let mut writer = stack.normalise(from, file, writer, own_mode(step))?;
         writer.flush()?;
         let writer = writer.into_inner().map_err(io::IntoInnerError::into_error)?;
         let (digest, size) = writer.commit(None)?;
         let layer = image::Layer { digest, size };
-        if let Some(what) = strange(order.store, &layer, &mut seen)? {
+        if stack.has_mount_points() {
+            let what = "what is in /etc after a RUN";
             return Err(Unsupported { line: step.line, what, text: step.text.clone() }.into());
         }
         layers.push(layer);
@@ -293,34 +293,6 @@ fn open_layer(path: &Path) -> io::Result<Box<dyn Read>> {
         Some(packing) => packing.unpack(file),
         None => Box::new(file),
     })
-}
-
-/// What a layer has and BuildKit would leave out: a file that is the same in a layer below, and the
-/// files that other engines make where a command runs. Notes all files.
-fn strange(
-    store: &Store,
-    layer: &image::Layer,
-    seen: &mut HashMap<Vec<u8>, (Entry, Digest)>,
-) -> Result<Option<&'static str>, DriverError> {
-    let blob = BufReader::with_capacity(1 << 20, store.open_blob(&layer.digest)?);
-    let mut reader = Reader::new(blob, Accept::Layer);
-    let mut strange = None;
-    while let Some(entry) = reader.next_entry()? {
-        let (digest, _) = cairn_core::digest::copy(&mut reader, io::sink())?;
-        let now = (entry.clone(), digest);
-        if entry.kind != Kind::Dir && seen.get(&entry.path) == Some(&now) {
-            strange = Some("a file that is there already");
-        }
-        let name = entry.path.rsplit(|byte| *byte == b'/').next().unwrap_or_default();
-        if entry.kind == (Kind::File { size: 0 }) && entry.mode == 0o755 && LEFT.contains(&name) {
-            strange = Some("what is in /etc after a RUN");
-        }
-        if matches!(entry.kind, Kind::Whiteout | Kind::Opaque) {
-            seen.retain(|path, _| !normal::is_within(path, &entry.path));
-        }
-        seen.insert(entry.path, now);
-    }
-    Ok(strange)
 }
 
 /// Unpacks a docker-archive or OCI layout: files, and links between them, whose names the reader has

@@ -1,4 +1,4 @@
-//! Two packers, one result: `plain/pack.sh` is GNU tar and sha256sum and shares no line
+//! Two packers, one result: `plain/pack.sh` is shell and awk and shares no line
 //! with this crate.
 
 use std::fs;
@@ -52,9 +52,12 @@ fn ours(tree: &Path, config: Config) -> String {
 }
 
 #[test]
-fn gnu_tar_gives_the_same_image_wherever_ustar_can_say_it() {
+fn the_script_gives_the_same_image() {
     let trees = Trees::make("pack-same");
-    let same = ["plain", "second", "globs", "hard", "order", "sizes", "special", "modes", "empty"];
+    let same = [
+        "plain", "second", "globs", "hard", "order", "sizes", "special", "modes", "empty", "names",
+        "targets", "latin1",
+    ];
     for name in same {
         let tree = trees.0.join(name);
         let output = script(&tree, &trees.0.join(format!("out-{name}")), &[]);
@@ -65,16 +68,12 @@ fn gnu_tar_gives_the_same_image_wherever_ustar_can_say_it() {
 }
 
 #[test]
-fn gnu_tar_divides_long_names_at_the_same_slash() {
+fn the_script_divides_long_names_at_the_same_slash() {
     let trees = Trees::make("pack-names");
     let names = trees.0.join("around-the-limits");
     for first in [1, 49, 54, 55, 56, 98, 99] {
         for second in [1, 44, 45, 46, 50, 54, 55, 56, 98, 99] {
             let dir = names.join("a".repeat(first)).join("b".repeat(second));
-            // With its final slash a prefix may have 156 bytes.
-            if first + second + 2 > 156 {
-                continue;
-            }
             fs::create_dir_all(&dir).expect("the directory is writable");
             for third in [1, 43, 44, 99, 100] {
                 fs::write(dir.join("c".repeat(third)), "x").expect("the directory is writable");
@@ -108,11 +107,13 @@ fn config_facts_given_as_json_give_the_same_image() {
 }
 
 #[test]
-fn what_ustar_cannot_say_is_refused_and_never_packed_differently() {
+fn a_name_with_a_line_break_is_refused_and_other_odd_names_are_packed() {
     let trees = Trees::make("pack-refused");
-    for name in ["names", "bytes", "targets"] {
-        let output = script(&trees.0.join(name), &trees.0.join(format!("out-{name}")), &[]);
-        assert!(!output.status.success(), "{name}: {output:?}");
-        assert!(output.stdout.is_empty() && !output.stderr.is_empty(), "{name}: {output:?}");
-    }
+    let (tree, out) = (trees.0.join("bytes"), trees.0.join("out"));
+    let output = script(&tree, &out, &[]);
+    assert!(!output.status.success(), "{output:?}");
+    assert!(output.stdout.is_empty() && !output.stderr.is_empty(), "{output:?}");
+    fs::remove_file(tree.join("new\nline")).expect("the file is there");
+    let output = script(&tree, &out, &[]);
+    assert_eq!(String::from_utf8_lossy(&output.stdout).trim(), ours(&tree, Config::scratch("amd64")));
 }

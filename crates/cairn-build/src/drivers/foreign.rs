@@ -1,24 +1,28 @@
-//! Docker, Podman and Buildah, and the script that drives them.
+//! Docker, Podman and Buildah, and the scripts that drive them.
 //!
-//! `plain/build` builds packages without any tool of ours. Here it gets what cairn has already
-//! (dependencies, sources), builds one package, and leaves the packing to cairn.
+//! The scripts in `plain/` build packages without cairn. Here, cairn supplies the dependencies and
+//! sources, runs the two scripts that build one package, and packs the result itself.
 
-use std::fs::{self, Permissions};
+use std::fs;
 use std::io;
 use std::os::linux::net::SocketAddrExt;
-use std::os::unix::fs::PermissionsExt;
 use std::os::unix::net::{SocketAddr, UnixDatagram};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
 use cairn_core::digest::Digest;
+use cairn_core::image::Config;
 use cairn_core::tree::Name;
 
-/// The script, and what it needs of `plain/`.
-const FILES: [(&str, &str); 2] = [
-    ("build", include_str!("../../../../plain/build")),
+/// The part of `plain/` that runs an engine.
+const FILES: [(&str, &str); 6] = [
+    ("common.sh", include_str!("../../../../plain/common.sh")),
     ("lower.awk", include_str!("../../../../plain/lower.awk")),
+    ("parse.awk", include_str!("../../../../plain/parse.awk")),
+    ("run-engine", include_str!("../../../../plain/run-engine")),
+    ("translate", include_str!("../../../../plain/translate")),
+    ("words.awk", include_str!("../../../../plain/words.awk")),
 ];
 
 /// An engine that is not ours.
@@ -69,8 +73,8 @@ impl Foreign {
     }
 }
 
-/// Waits until no other build on this machine uses the Docker daemon: builds there would replace and
-/// remove each other's tags. The lock is an abstract socket, which all users and stores share and
+/// Waits until no other build on this machine uses the Docker daemon: one build could remove an
+/// image that another is loading. The lock is an abstract socket, which all users and stores share and
 /// which ends with its process.
 fn wait_for_daemon() -> io::Result<UnixDatagram> {
     let daemon = Digest::of(std::env::var_os("DOCKER_HOST").unwrap_or_default().as_encoded_bytes());
@@ -85,69 +89,77 @@ fn wait_for_daemon() -> io::Result<UnixDatagram> {
     }
 }
 
-/// A folder laid out as `plain/build` wants it, with one package.
+/// A directory that holds the scripts and everything that they need for one package.
 pub struct Script(PathBuf);
 
 impl Script {
-    /// Makes the folder below `tmp`.
+    /// Creates the directory below `tmp`.
     pub fn new(tmp: &Path) -> io::Result<Self> {
-        let root = tmp.join("plain-build");
-        for folder in ["plain", "images", "sources"] {
-            fs::create_dir_all(root.join(folder))?;
+        let root = std::path::absolute(tmp)?.join("plain-build");
+        for directory in ["plain", "sources"] {
+            fs::create_dir_all(root.join(directory))?;
         }
         for (name, text) in FILES {
             fs::write(root.join("plain").join(name), text)?;
         }
-        fs::set_permissions(root.join("plain/build"), Permissions::from_mode(0o755))?;
         Ok(Self(root))
     }
 
-    /// Where the package's own files are to be.
+    /// Where the package's own files go.
     pub fn package(&self) -> PathBuf {
-        self.0.join("packages/the/package")
+        self.0.join("package")
     }
 
-    /// Where the image of a package that it needs is to be, as `cairn export` writes it.
-    pub fn image(&self, name: &Name) -> PathBuf {
-        self.0.join("images").join(name.flat() + ".tgz")
-    }
-
-    /// Where a source is to be.
+    /// Where a source goes.
     pub fn source(&self, digest: &Digest) -> PathBuf {
         self.0.join("sources").join(digest.hex())
     }
 
-    /// Why the engines cannot be told the recipe, if they cannot.
-    pub fn refusal(&self) -> io::Result<Option<String>> {
-        let mut command = Command::new("awk");
-        command
-            .arg("-v")
-            .arg(format!("DIR={}", self.0.join("sources").display()))
-            .args(["-v", "ANY=1", "-f"]);
-        command.arg(self.0.join("plain/lower.awk")).arg(self.package().join("Containerfile"));
-        let output = command.stdin(Stdio::null()).output()?;
-        let said = String::from_utf8_lossy(&output.stderr).trim().trim_start_matches("plain: ").to_owned();
-        Ok((!output.status.success()).then_some(said))
+    /// Adds the settings of a dependency, in the format of `plain/parse.awk`. Returns where its image goes.
+    pub fn add_dependency(&self, name: &Name, config: &Config) -> io::Result<PathBuf> {
+        let directory = self.0.join(name.flat());
+        fs::create_dir_all(&directory)?;
+        let mut history = format!("ENV\x1f{}\nUSER\x1f{}\n", config.env.join("\x1f"), config.user);
+        history += &format!("WORKDIR\x1f{}\n", config.working_dir);
+        fs::write(directory.join("history"), history)?;
+        Ok(directory.join("image.tgz"))
     }
 
-    /// Builds; gives the engine's archive. What it prints goes to `log`.
+    /// Translates a Containerfile for the engines. Returns the reason if it is refused.
+    pub fn translate(&self, containerfile: &str) -> io::Result<Option<String>> {
+        fs::write(self.0.join("Containerfile"), containerfile)?;
+        let output =
+            self.command("translate").args(["Containerfile", "work"]).current_dir(&self.0).output()?;
+        Ok((!output.status.success()).then(|| String::from_utf8_lossy(&output.stderr).trim().to_owned()))
+    }
+
+    /// Builds what was translated and returns the engine's archive. The engine's output goes to `log`.
     pub fn run(&self, engine: Foreign, log: &Path) -> Result<PathBuf, ForeignError> {
-        let fail = |problem: String| ForeignError { problem, missing: engine.version().is_none() };
-        let turn = (engine == Foreign::Docker).then(wait_for_daemon);
-        let _turn = turn.transpose().map_err(|e| fail(e.to_string()))?;
-        let file = fs::File::options().append(true).open(log).map_err(|e| fail(e.to_string()))?;
-        let mut command = Command::new(self.0.join("plain/build"));
-        command.arg("out/the-package.tgz").env("ENGINE", engine.name()).env("ONLY", "tar");
-        command.env("IMAGES", self.0.join("images")).env("CAIRN_SOURCES", self.0.join("sources"));
-        command.env_remove("INSIDE").stdin(Stdio::null()).stdout(file).stderr(Stdio::piped());
-        let output = command.output().map_err(|e| fail(e.to_string()))?;
-        let work = self.0.join("out/plain").join(engine.name()).join("the-package");
-        let mut said = fs::read(work.join("log")).unwrap_or_default();
-        said.extend(&output.stderr);
-        fs::write(log, &said).map_err(|e| fail(e.to_string()))?;
-        if !output.status.success() {
-            return Err(fail(String::from_utf8_lossy(&output.stderr).trim().to_owned()));
+        if engine.version().is_none() {
+            return Err(ForeignError {
+                problem: format!("{} is not installed", engine.name()),
+                missing: true,
+            });
         }
-        Ok(work.join("tar"))
+        let run = || -> io::Result<bool> {
+            let _turn = (engine == Foreign::Docker).then(wait_for_daemon).transpose()?;
+            let log = fs::File::options().append(true).open(log)?;
+            let mut command = self.command("run-engine");
+            command.args([self.package(), self.0.join("work"), self.0.join("sources")]);
+            command.env("ENGINE", engine.name()).stdout(log.try_clone()?).stderr(log);
+            Ok(command.status()?.success())
+        };
+        let problem = match run() {
+            Ok(true) => return Ok(self.0.join("work/engine.tar")),
+            Ok(false) => format!("{} failed:\n{}", engine.name(), crate::logs::tail(log).join("\n")),
+            Err(error) => error.to_string(),
+        };
+        Err(ForeignError { problem, missing: false })
+    }
+
+    fn command(&self, script: &str) -> Command {
+        let mut command = Command::new("sh");
+        command.arg(self.0.join("plain").join(script)).stdin(Stdio::null());
+        command
     }
 }

@@ -5,6 +5,7 @@
 //! contents go through an unlinked scratch file, because the canonical order is not
 //! the order in which they come; what is in memory is the list of entries.
 
+use cairn_core::digest::{self, Digest};
 use cairn_core::tar::{Accept, Entry, Kind, ReadError, Reader, WriteError, Writer, order};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -25,9 +26,19 @@ pub enum NormalError {
 }
 
 /// One path of the layer; links share `content` with their file.
+#[derive(Clone)]
 struct Node {
     entry: Entry,
     content: Option<Content>,
+    mtime: (i64, i64),
+}
+
+impl Node {
+    /// Whether BuildKit leaves this out of a layer when `old` is below it.
+    fn is_unchanged_from(&self, old: &Node) -> bool {
+        let state = |node: &Node| (node.mtime, node.content.map(|content| content.hash));
+        self.entry == old.entry && (self.entry.kind == Kind::Dir || state(self) == state(old))
+    }
 }
 
 /// The bytes of a file, however many paths it has.
@@ -37,24 +48,76 @@ struct Content {
     file: usize,
     /// Where its bytes are in the scratch file.
     start: u64,
+    hash: Digest,
 }
 
-/// Reads a layer from `from` and writes it canonically to `to`. `scratch` is an empty,
-/// unnamed file. `mode` is what everything copied to a place gets. `below` says whether the
-/// layers below already have an identical entry.
-pub fn normalise<W: Write>(
-    from: impl Read,
-    mut scratch: File,
-    to: W,
-    mode: Option<(&str, u32)>,
-    below: impl Fn(&Entry) -> bool,
-) -> Result<W, NormalError> {
-    let mut nodes = collect(from, &mut scratch)?;
-    if let Some((dest, mode)) = mode {
-        set_mode(&mut nodes, dest.trim_matches('/').as_bytes(), mode);
+/// The files of the layers so far, by path.
+#[derive(Default)]
+pub struct Stack(BTreeMap<Vec<u8>, Node>);
+
+impl Stack {
+    /// Adds a layer of the base image.
+    pub fn inherit(&mut self, layer: impl Read) -> Result<(), NormalError> {
+        self.add(&collect(layer, &mut io::sink())?);
+        Ok(())
     }
-    nodes.sort_by(|a, b| order(&a.entry.path, &b.entry.path));
-    let mut nodes = without_unchanged_dirs(nodes, below);
+
+    /// Adds the engine's layer `from` and writes it canonically to `to`. `scratch` is an empty,
+    /// unnamed file. `mode` is what everything copied to a place gets.
+    pub fn normalise<W: Write>(
+        &mut self,
+        from: impl Read,
+        mut scratch: File,
+        to: W,
+        mode: Option<(&str, u32)>,
+    ) -> Result<W, NormalError> {
+        let mut nodes = collect(from, &mut scratch)?;
+        // Overlay file systems mark new directories as opaque, but a COPY deletes nothing.
+        nodes.retain(|node| node.entry.kind != Kind::Opaque);
+        if let Some((dest, mode)) = mode {
+            set_mode(&mut nodes, dest.trim_matches('/').as_bytes(), mode);
+        }
+        nodes.sort_by(|a, b| order(&a.entry.path, &b.entry.path));
+        let nodes = self.changes(nodes);
+        self.add(&nodes);
+        write(nodes, scratch, to)
+    }
+
+    /// Whether it has the empty files on which engines mount `/etc/hosts` and the like.
+    pub fn has_mount_points(&self) -> bool {
+        self.0.values().any(|Node { entry, .. }| {
+            let name = entry.path.rsplit(|byte| *byte == b'/').next().unwrap_or_default();
+            let is_empty = entry.kind == Kind::File { size: 0 };
+            is_empty && entry.mode == 0o755 && matches!(name, b"hosts" | b"hostname" | b"resolv.conf")
+        })
+    }
+
+    fn add(&mut self, nodes: &[Node]) {
+        for node in nodes {
+            if matches!(node.entry.kind, Kind::Whiteout | Kind::Opaque) {
+                self.0.retain(|path, _| !is_within(path, &node.entry.path));
+            }
+            self.0.insert(node.entry.path.clone(), node.clone());
+        }
+    }
+
+    /// Older engines list everything that a COPY touched. BuildKit lists only what changed, and the
+    /// directories above it. `nodes` are sorted, so a directory's contents follow it.
+    fn changes(&self, nodes: Vec<Node>) -> Vec<Node> {
+        let mut kept: Vec<Node> = Vec::new();
+        for node in nodes.into_iter().rev() {
+            let path = &node.entry.path;
+            let has_contents = kept.last().is_some_and(|next| is_within(&next.entry.path, path));
+            if has_contents || !self.0.get(path).is_some_and(|old| node.is_unchanged_from(old)) {
+                kept.push(node);
+            }
+        }
+        kept.reverse();
+        kept
+    }
+}
+
+fn write<W: Write>(mut nodes: Vec<Node>, mut scratch: File, to: W) -> Result<W, NormalError> {
     relink(&mut nodes);
     let mut writer = Writer::new(to);
     for node in &nodes {
@@ -69,7 +132,7 @@ pub fn normalise<W: Write>(
     Ok(writer.finish()?)
 }
 
-fn collect(from: impl Read, scratch: &mut File) -> Result<Vec<Node>, NormalError> {
+fn collect(from: impl Read, scratch: &mut impl Write) -> Result<Vec<Node>, NormalError> {
     let mut reader = Reader::new(from, Accept::Layer);
     let mut nodes: Vec<Node> = Vec::new();
     let mut by_path: BTreeMap<Vec<u8>, usize> = BTreeMap::new();
@@ -77,9 +140,9 @@ fn collect(from: impl Read, scratch: &mut File) -> Result<Vec<Node>, NormalError
     while let Some(mut entry) = reader.next_entry()? {
         let content = match &entry.kind {
             Kind::File { size } => {
-                let content = Content { file: nodes.len(), start: end };
+                let (hash, _) = digest::copy(&mut reader, &mut *scratch)?;
+                let content = Content { file: nodes.len(), start: end, hash };
                 end += size;
-                io::copy(&mut reader, scratch)?;
                 Some(content)
             }
             Kind::Hardlink { target } => {
@@ -97,7 +160,7 @@ fn collect(from: impl Read, scratch: &mut File) -> Result<Vec<Node>, NormalError
             _ => None,
         };
         by_path.insert(entry.path.clone(), nodes.len());
-        nodes.push(Node { entry, content });
+        nodes.push(Node { entry, content, mtime: reader.mtime() });
     }
     Ok(nodes)
 }
@@ -113,23 +176,8 @@ fn set_mode(nodes: &mut [Node], dest: &[u8], mode: u32) {
     }
 }
 
-/// Older engines list every directory that a COPY touched. BuildKit lists one only if it changed, or
-/// something in it did. `nodes` are sorted, so a directory's contents follow it.
-fn without_unchanged_dirs(nodes: Vec<Node>, below: impl Fn(&Entry) -> bool) -> Vec<Node> {
-    let mut kept: Vec<Node> = Vec::new();
-    for node in nodes.into_iter().rev() {
-        let Entry { path, kind, .. } = &node.entry;
-        let has_contents = kept.last().is_some_and(|next| is_within(&next.entry.path, path));
-        if *kind != Kind::Dir || has_contents || !below(&node.entry) {
-            kept.push(node);
-        }
-    }
-    kept.reverse();
-    kept
-}
-
 /// Whether `path` is `dir` or lies below it.
-pub fn is_within(path: &[u8], dir: &[u8]) -> bool {
+fn is_within(path: &[u8], dir: &[u8]) -> bool {
     path.strip_prefix(dir).is_some_and(|rest| rest.is_empty() || rest.starts_with(b"/"))
 }
 

@@ -196,12 +196,12 @@ impl<R: Read> Reader<R> {
             if slash {
                 name.push(b'/');
             }
-            let time = records.get("mtime").and_then(|record| archive::time(record));
-            let time =
-                time.or_else(|| Some((i64::try_from(self.octal("mtime", &block[136..148]).ok()?).ok()?, 0)));
-            self.mtime = time.unwrap_or_default();
             self.holes(&mut kind, records)?;
         }
+        let time = records.get("mtime").and_then(|record| archive::time(record));
+        let time =
+            time.or_else(|| Some((i64::try_from(self.octal("mtime", &block[136..148]).ok()?).ok()?, 0)));
+        self.mtime = time.unwrap_or_default();
         let is_dir = kind == Kind::Dir;
         if name.last() == Some(&b'/') {
             if !is_dir {
