@@ -11,6 +11,7 @@
 //! zone, umask and environment of whoever builds) is for the witness to make different.
 
 pub mod conditions;
+pub mod ledger;
 pub mod second_store;
 
 use std::collections::BTreeMap;
@@ -150,7 +151,12 @@ impl Engine {
         let (equal, different): (Vec<_>, Vec<_>) =
             results.iter().filter(of_it).partition(|result| result.is_equal());
         if different.is_empty() && !equal.is_empty() {
-            let seen: Vec<&str> = equal.iter().map(|result| result.witness.as_str()).collect();
+            let earlier = self.reproduced(&built.record)?.unwrap_or_default();
+            let mut seen: Vec<&str> = equal.iter().map(|result| result.witness.as_str()).collect();
+            // Keep the other engines that confirmed it before.
+            let others: Vec<&str> =
+                earlier.split("; ").filter(|who| who.starts_with("by ") && !seen.contains(who)).collect();
+            seen.extend(others);
             self.store.put_step(&reproduced_key(&built.record), seen.join("; ").as_bytes())?;
         }
         Ok(())

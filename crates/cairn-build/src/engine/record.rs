@@ -126,21 +126,28 @@ impl BuildRecord {
     }
 }
 
+/// The model of this machine's CPU, or nothing if the kernel does not name it.
+pub fn cpu_model() -> String {
+    let cpuinfo = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
+    let line = cpuinfo.lines().find_map(|line| line.strip_prefix("model name")?.split_once(':'));
+    line.map_or("", |(_, model)| model.trim()).to_owned()
+}
+
 /// Facts of this machine that help to explain a difference later.
 pub fn host_facts(ownership: Ownership, cpus: u32) -> Vec<(String, String)> {
     let kernel = fs::read_to_string("/proc/sys/kernel/osrelease").unwrap_or_default();
-    let processor = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
-    let processor = processor
-        .lines()
-        .find_map(|line| line.strip_prefix("model name")?.split_once(':'))
-        .map_or("", |(_, model)| model.trim());
     let mode = match ownership {
         Ownership::Disk => "root",
         Ownership::Logical => "user",
     };
-    [("kernel", kernel.trim()), ("processor", processor), ("cpusInside", &cpus.to_string()), ("mode", mode)]
-        .map(|(key, value)| (key.to_owned(), value.to_owned()))
-        .into()
+    [
+        ("kernel", kernel.trim()),
+        ("processor", &cpu_model()),
+        ("cpusInside", &cpus.to_string()),
+        ("mode", mode),
+    ]
+    .map(|(key, value)| (key.to_owned(), value.to_owned()))
+    .into()
 }
 
 #[cfg(test)]

@@ -134,12 +134,15 @@ pub struct Reproduce {
     /// Rebuild everything, not only packages that changed since they were last reproduced
     #[arg(long)]
     pub all: bool,
-    /// Other engines that also rebuild: `auto` is the first that answers
+    /// Other engines that also rebuild: `auto` is the first that answers. One that is named must build
     #[arg(long, value_enum, value_delimiter = ',', default_value = "auto", value_name = "ENGINE")]
     pub with: Vec<With>,
     /// Conditions to keep, to find the cause of a difference or because a build needs them
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     pub same: Vec<SameName>,
+    /// Add what was reproduced to reproduced.tsv, with the engine and the CPU model
+    #[arg(long)]
+    pub record: bool,
     /// Where the second build keeps its files [default: the store, or /var/tmp for another user]
     #[arg(long, value_name = "DIR")]
     pub place: Option<PathBuf>,

@@ -1,0 +1,79 @@
+//! `reproduced.tsv`: which images have been reproduced, with which engine and on which CPU.
+//!
+//! ```text
+//! PACKAGE  TAB  sha256:IMAGE  TAB  ENGINE  TAB  CPU MODEL
+//! ```
+//!
+//! The lines are sorted. The file is unsigned and only informs readers; no trust decision reads it.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io;
+use std::path::Path;
+
+use cairn_core::digest::Digest;
+use cairn_core::tree::{Name, read_text};
+use rustix::fs::{FlockOperation, flock};
+
+use crate::record::{BuildRecord, cpu_model};
+
+/// The file's name, at the top of the tree.
+pub const FILE: &str = "reproduced.tsv";
+
+const HEADER: &str =
+    "# Written by `cairn reproduce --record`: package, image, engine of the second build, CPU.\n";
+
+/// One image that a second build confirmed.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Entry {
+    package: Name,
+    image: Digest,
+    engine: String,
+    cpu: String,
+}
+
+impl Entry {
+    /// The entry for a build that `engine` repeated on this machine.
+    pub fn here(record: &BuildRecord, engine: &str) -> Self {
+        let cpu = Some(cpu_model()).filter(|model| !model.is_empty());
+        let cpu = cpu.unwrap_or_else(|| std::env::consts::ARCH.to_owned());
+        Self { package: record.name.clone(), image: record.image, engine: engine.to_owned(), cpu }
+    }
+
+    fn parse(line: &str) -> Option<Self> {
+        let fields: Vec<&str> = line.trim().split('\t').collect();
+        let [package, image, engine, cpu] = fields[..] else { return None };
+        Some(Self {
+            package: package.parse().ok()?,
+            image: image.parse().ok()?,
+            engine: engine.to_owned(),
+            cpu: cpu.to_owned(),
+        })
+    }
+}
+
+/// Reads the file of the tree at `root`. A missing file has no entries.
+pub fn read(root: &Path) -> io::Result<BTreeSet<Entry>> {
+    let text = read_text(root, FILE).map_err(io::Error::other)?.unwrap_or_default();
+    let lines = text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty() && !line.starts_with('#'));
+    let invalid = |number: u32| {
+        io::Error::other(format!("line {number}: expected package, image, engine and CPU, separated by tabs"))
+    };
+    lines.map(|(line, number)| Entry::parse(line).ok_or_else(|| invalid(number))).collect()
+}
+
+/// Adds an entry, and drops those of the package's other images.
+pub fn add(root: &Path, new: Entry) -> io::Result<()> {
+    let lock = File::open(root)?;
+    flock(&lock, FlockOperation::LockExclusive)?;
+    let mut entries = read(root)?;
+    entries.retain(|old| old.package != new.package || old.image == new.image);
+    entries.insert(new);
+    let mut text = HEADER.to_owned();
+    for Entry { package, image, engine, cpu } in entries {
+        text += &format!("{package}\t{image}\t{engine}\t{cpu}\n");
+    }
+    let part = root.join(format!(".{FILE}.{}", std::process::id()));
+    io::Write::write_all(&mut File::create_new(&part)?, text.as_bytes())?;
+    fs::rename(part, root.join(FILE))
+}
