@@ -20,6 +20,7 @@
 //! neither read nor parsed.
 
 mod cache;
+mod configs;
 mod load;
 mod read;
 mod recipe;
@@ -35,6 +36,7 @@ use crate::plan::{ImageRef, Needs};
 
 pub use crate::name::{BadName, Name};
 pub use cache::StatCache;
+pub use configs::Configs;
 pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
 pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;

@@ -6,10 +6,11 @@ use crate::output::{Output, count, duration, milliseconds, print_json, size, vis
 use crate::session;
 use cairn_build::Engine;
 use cairn_core::digests::Entry;
+use cairn_core::image::Config;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::tree::summary;
-use cairn_core::tree::{Name, Package};
+use cairn_core::tree::{Configs, Name, Package};
 
 /// What a line is about.
 struct Listed<'a> {
@@ -122,10 +123,25 @@ pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
     if !needs.is_empty() {
         println!("needs:  {}", needs.iter().map(|need| need.as_str()).collect::<Vec<_>>().join(" "));
     }
-    let tag = if version(&listed) == "-" { "latest" } else { version(&listed) };
-    println!("run:    cairn export --local {name} {}.tgz && docker load -i {0}.tgz", name.base());
-    println!("        docker run --rm {}{name}:{tag}", layout::LOCAL);
+    print_commands(listed.package, &Configs::new(&engine.tree).of(&name));
     Ok(())
+}
+
+/// Prints how to load the image and, if it has a command, how to run it. An image that needs options
+/// or arguments has a line `# Example: docker run … IMAGE …` in its definition's first comment.
+fn print_commands(package: &Package, config: &Config) {
+    let name = &package.name;
+    println!("run:    cairn export --local {name} {}.tgz && docker load -i {0}.tgz", name.base());
+    if config.entrypoint.is_none() && config.cmd.is_none() {
+        return;
+    }
+    let version = config.labels.get("org.opencontainers.image.version").map_or("", String::as_str);
+    let image = format!("{}{name}:{}", layout::LOCAL, layout::tag(version));
+    let example =
+        package.recipe.comment.iter().find_map(|line| line.trim().strip_prefix("Example: docker run "));
+    let words = example.unwrap_or("--rm IMAGE").split(' ');
+    let words: Vec<&str> = words.map(|word| if word == "IMAGE" { &image } else { word }).collect();
+    println!("        docker run {}", visible(words.join(" ")));
 }
 
 /// The size of the image, unpacked, if it was built.
