@@ -1,11 +1,13 @@
 //! What a package does not do as the others do.
 //!
-//! Four parts: the definition and its test ([`definition`]), what nobody can read
+//! Five parts: the definition and its test ([`definition`]), archives that it shares with other
+//! definitions ([`shared_archives`]), what nobody can read
 //! in its sources ([`sources`]), what does not belong into its image ([`image`]), and,
 //! only if asked, dependencies that it builds without ([`unneeded`]).
 
 pub mod definition;
 pub mod image;
+pub mod shared_archives;
 pub mod sources;
 pub mod unneeded;
 

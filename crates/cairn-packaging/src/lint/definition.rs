@@ -14,6 +14,7 @@
 
 mod habits;
 mod labels;
+mod pallet;
 mod stages;
 mod test;
 
@@ -21,12 +22,8 @@ pub use habits::advice;
 pub use test::lint_test;
 
 use cairn_core::containerfile::{Error, Instruction, Recipe, Span};
-use cairn_core::image::Config;
-use cairn_core::name::Name;
-use cairn_core::plan::{self, Base, ImageRef, Plan};
-use cairn_core::tree::{Package, Tree};
-use std::cell::RefCell;
-use std::collections::HashMap;
+use cairn_core::plan::{Base, Plan};
+use cairn_core::tree::{Configs, Package, Tree};
 
 /// Nobody reads more findings of one package.
 const MOST: usize = 1000;
@@ -54,15 +51,15 @@ impl Finding {
 /// Everything that could be better, in the order of the file. `tree` has the images that it begins with.
 pub fn lint(package: &Package, tree: &Tree) -> Vec<Finding> {
     let recipe = &package.recipe;
-    let bases = Bases { tree, known: RefCell::default() };
-    let image = |image: &ImageRef| Some(bases.config(image));
+    let configs = Configs::new(tree);
     // What cannot be planned is an error long before anybody asks for habits.
-    let Ok(plan) = plan::plan(recipe, None, &package.args, &image) else { return Vec::new() };
+    let Some(plan) = configs.plan(package) else { return Vec::new() };
     let mut linter = Linter { package, recipe, plan, findings: Vec::new() };
     linter.comment();
     linter.stages();
     linter.dependencies();
     linter.labels();
+    linter.pallet(&configs);
     linter.wording();
     linter.habits();
     linter.undefined();
@@ -75,29 +72,6 @@ pub fn lint(package: &Package, tree: &Tree) -> Vec<Finding> {
         linter.find(Span::default(), "more", format!("{more} more findings"), "fewer, then lint once more");
     }
     linter.findings
-}
-
-/// The settings that packages hand down through `FROM`, each worked out once.
-struct Bases<'a> {
-    tree: &'a Tree,
-    known: RefCell<HashMap<Name, Config>>,
-}
-
-impl Bases<'_> {
-    fn config(&self, image: &ImageRef) -> Config {
-        let scratch = Config::scratch("amd64");
-        let ImageRef::Package(name) = image else { return scratch };
-        let Some(base) = self.tree.packages.get(name) else { return scratch };
-        if let Some(config) = self.known.borrow().get(name) {
-            return config.clone();
-        }
-        // A circle of packages ends at this entry.
-        self.known.borrow_mut().insert(name.clone(), scratch.clone());
-        let plan = plan::plan(&base.recipe, None, &base.args, &|image| Some(self.config(image))).ok();
-        let config = plan.and_then(|plan| Some(plan.stages.last()?.config.clone())).unwrap_or(scratch);
-        self.known.borrow_mut().insert(name.clone(), config.clone());
-        config
-    }
 }
 
 /// A recipe while it is looked through.

@@ -7,6 +7,7 @@ use crate::session;
 use cairn_core::json::Value;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
+use cairn_packaging::lint::shared_archives::SharedArchives;
 use cairn_packaging::lint::{Finding, definition, image, sources, unneeded};
 
 pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
@@ -18,6 +19,7 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     let names = session::targets(tree, &args.packages)?;
     let built = engine.finished_all(&names).map_err(|e| session::failure(&e))?;
     let (mut problems, mut unseen, mut unbuilt) = (0, Vec::new(), Vec::new());
+    let archives = SharedArchives::new(tree);
     for name in &names {
         let package = &tree.packages[name];
         let sources = sources::lint(package, &engine.store)?;
@@ -27,7 +29,8 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
         if image.is_none() {
             unbuilt.push(name.as_str());
         }
-        let found = definition(tree, package).into_iter().chain(sources.findings);
+        let found =
+            definition(tree, package).into_iter().chain(archives.lint(package)).chain(sources.findings);
         for finding in found.chain(image.unwrap_or_default()) {
             problems += 1;
             report(package, &finding, output);

@@ -3,8 +3,8 @@
 use super::Linter;
 use cairn_core::containerfile::{Arg, Kind, Span};
 
-const LICENCES: &str = "org.opencontainers.image.licenses";
-const VERSION: &str = "org.opencontainers.image.version";
+pub(super) const LICENCES: &str = "org.opencontainers.image.licenses";
+pub(super) const VERSION: &str = "org.opencontainers.image.version";
 
 impl Linter<'_> {
     pub(super) fn labels(&mut self) {

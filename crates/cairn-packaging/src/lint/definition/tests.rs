@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::*;
 use cairn_core::digest::Digest;
+use cairn_core::plan;
 use cairn_core::tree::{FileEntry, FileKind, LazyRecipe};
 
 fn package(text: &str) -> Package {
