@@ -1,52 +1,24 @@
-//! Known faults that our patches fix, in the forms that scanners read.
+//! The CVEs that our patches fix, in the formats that scanners read.
 //!
 //! ```text
-//! osv/CAIRN-CVE-2025-9086.json    OSV: which packages have the fix, since which version
-//! osv/all.json                    a list of all of them
 //! vex.json                        OpenVEX: in which images a scanner's finding is fixed
+//! osv/CAIRN-CVE-2025-9086.json    OSV: which packages and images have the fix
+//! osv/all.json                    a list of all OSV records
 //! ```
 //!
-//! A scanner compares versions, and a patched program has the version of the one without the patch. What was
-//! patched stands in the SBOM of each package ([`Component`]).
+//! A scanner compares versions, and a patched program has the same version as an unpatched one. Each
+//! package's SBOM says what was patched ([`Component`]).
+
+mod component;
+
+pub use component::Component;
 
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
-use cairn_core::text;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::folder::{Error, Folder};
-
-/// What the SBOM of one package says.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Component {
-    /// As `curl`.
-    pub name: String,
-    /// As released.
-    pub version: String,
-    /// The patches in it, with the numbers of what they fix: `cookie.patch (CVE-2025-9086)`.
-    pub patches: Vec<String>,
-}
-
-impl Component {
-    /// Reads an SPDX document; `None` if it names no package.
-    pub fn read(sbom: &str) -> Option<Component> {
-        let sbom = Value::parse(sbom.as_bytes()).ok()?;
-        let package = sbom.get("packages")?.as_array()?.first()?;
-        let text = |key: &str| package.get(key).and_then(Value::as_str).unwrap_or_default();
-        let patches = text("sourceInfo").strip_prefix("patched with ").unwrap_or_default();
-        Some(Component {
-            name: text("name").to_owned(),
-            version: text("versionInfo").to_owned(),
-            patches: patches.split(", ").filter(|patch| !patch.is_empty()).map(str::to_owned).collect(),
-        })
-    }
-
-    /// The numbers in the names of its patches, as `CVE-2025-9086`, each once.
-    pub fn fixed(&self) -> BTreeSet<String> {
-        self.patches.iter().flat_map(|patch| text::cve_numbers(patch)).collect()
-    }
-}
 
 /// An image and what is in it.
 #[derive(Debug)]
@@ -56,50 +28,58 @@ pub struct Scanned {
     pub components: Vec<Component>,
 }
 
+/// Where one CVE is fixed: by purl, a component and the purls of the images that have it.
+type Fixes<'a> = BTreeMap<&'a str, (&'a Component, BTreeSet<String>)>;
+
 /// Writes all documents. `repository` is where the images are pulled from, `day` when their list last changed,
 /// as `2026-12-21T09:00:00Z`.
 pub fn write(folder: &Folder, repository: &str, day: &str, images: &[Scanned]) -> Result<(), Error> {
-    folder.put("vex.json", vex(repository, day, images).indented().as_bytes())?;
-    let all = osv(day, images);
-    for (id, entry) in &all {
-        folder.put(&format!("osv/{id}.json"), entry.indented().as_bytes())?;
+    let by_cve = fixes_by_cve(images);
+    if by_cve.is_empty() {
+        // OpenVEX requires at least one statement.
+        let path = folder.path("vex.json");
+        if path.exists() {
+            std::fs::remove_file(&path).map_err(|source| Error::Write { path, source })?;
+        }
+    } else {
+        folder.put("vex.json", vex(repository, day, &by_cve).indented().as_bytes())?;
     }
-    let all = Value::Array(all.into_values().collect());
-    folder.put("osv/all.json", all.compact().as_bytes()).map(drop)
+    let mut all = Vec::new();
+    for (cve, fixes) in &by_cve {
+        let record = osv(cve, day, fixes);
+        folder.put(&format!("osv/CAIRN-{cve}.json"), record.indented().as_bytes())?;
+        all.push(record);
+    }
+    folder.put("osv/all.json", Value::Array(all).compact().as_bytes()).map(drop)
 }
 
-fn texts<const N: usize>(members: [(&str, String); N]) -> Value {
-    Value::object(members.map(|(key, text)| (key, Value::from(text))))
-}
-
-fn purl(component: &Component) -> String {
-    format!("pkg:generic/{}@{}", component.name, component.version)
-}
-
-fn vex(repository: &str, day: &str, images: &[Scanned]) -> Value {
-    let mut products: BTreeMap<String, Vec<Value>> = BTreeMap::new();
+fn fixes_by_cve(images: &[Scanned]) -> BTreeMap<&str, Fixes<'_>> {
+    let mut by_cve: BTreeMap<&str, Fixes<'_>> = BTreeMap::new();
     for Scanned { name, image, components } in images {
-        let at = if repository.is_empty() { name.to_string() } else { format!("{repository}/{name}") };
-        let id =
-            format!("pkg:oci/{}@{}?repository_url={at}", name.base(), image.to_string().replace(':', "%3A"));
-        for component in components {
-            for number in component.fixed() {
-                products.entry(number).or_default().push(Value::object([
-                    ("@id", Value::from(id.as_str())),
-                    ("subcomponents", Value::Array(vec![texts([("@id", purl(component))])])),
-                ]));
+        // No `repository_url`: scanners disagree on its form, and it would not match a mirror.
+        let image = format!("pkg:oci/{}@sha256%3A{}", name.base(), image.hex());
+        let all = || components.iter().chain(components.iter().flat_map(|component| &component.contains));
+        for component in all() {
+            for cve in &component.fixed {
+                // A statement hides the finding for every copy in the image, so each must have the patch.
+                if all().all(|copy| copy.purl != component.purl || copy.fixed.contains(cve)) {
+                    let fixes = by_cve.entry(cve).or_default();
+                    let (_, images) = fixes.entry(&component.purl).or_insert((component, BTreeSet::new()));
+                    images.insert(image.clone());
+                }
             }
         }
     }
-    let statements = products.into_iter().map(|(number, products)| {
-        Value::object([
-            ("vulnerability", texts([("name", number)])),
-            ("products", Value::Array(products)),
-            ("status", "fixed".into()),
-        ])
-    });
-    let statements = Value::Array(statements.collect());
-    // The name of a document is that of its content.
+    by_cve
+}
+
+fn pair(key: &str, text: &str) -> Value {
+    Value::object([(key, Value::from(text))])
+}
+
+fn vex(repository: &str, day: &str, by_cve: &BTreeMap<&str, Fixes<'_>>) -> Value {
+    let statements = Value::Array(by_cve.iter().map(|(cve, fixes)| statement(cve, fixes)).collect());
+    // The document is named after its content.
     let hash = Digest::of(statements.compact().as_bytes());
     Value::object([
         ("@context", Value::from("https://openvex.dev/ns/v0.2.0")),
@@ -111,60 +91,91 @@ fn vex(repository: &str, day: &str, images: &[Scanned]) -> Value {
     ])
 }
 
-fn osv(day: &str, images: &[Scanned]) -> BTreeMap<String, Value> {
-    let mut fixed: BTreeMap<String, BTreeMap<&str, &Component>> = BTreeMap::new();
-    for component in images.iter().flat_map(|image| &image.components) {
-        for number in component.fixed() {
-            fixed.entry(number).or_default().insert(&component.name, component);
+fn statement(cve: &str, fixes: &Fixes<'_>) -> Value {
+    let mut by_image: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
+    for (purl, (_, images)) in fixes {
+        for image in images {
+            by_image.entry(image).or_default().push(pair("@id", purl));
         }
     }
-    let entry = |(number, components): (String, BTreeMap<&str, &Component>)| {
-        let id = format!("CAIRN-{number}");
-        let affected = components.into_values().map(|component| {
-            let since = |key: &str, version: &str| texts([(key, version.to_owned())]);
-            let events = vec![since("introduced", "0"), since("fixed", &component.version)];
-            let range = Value::object([("type", Value::from("ECOSYSTEM")), ("events", Value::Array(events))]);
-            let package = texts([
-                ("ecosystem", "cairn".to_owned()),
-                ("name", component.name.clone()),
-                ("purl", format!("pkg:generic/{}", component.name)),
-            ]);
-            Value::object([("package", package), ("ranges", Value::Array(vec![range]))])
-        });
-        let value = Value::object([
-            ("schema_version", Value::from("1.7.0")),
-            ("id", id.as_str().into()),
-            ("modified", day.into()),
-            ("upstream", Value::strings([number])),
-            ("affected", Value::Array(affected.collect())),
+    let products = by_image.into_iter().map(|(image, components)| {
+        Value::object([("@id", Value::from(image)), ("subcomponents", Value::Array(components))])
+    });
+    Value::object([
+        ("vulnerability", pair("name", cve)),
+        ("products", Value::Array(products.collect())),
+        ("status", "fixed".into()),
+    ])
+}
+
+/// OSV's schema allows only registered id prefixes and ecosystems, and cairn has neither. So the id
+/// starts with `x_`, and the package is named in `database_specific`.
+fn osv(cve: &str, day: &str, fixes: &Fixes<'_>) -> Value {
+    let affected = fixes.values().map(|(component, images)| {
+        let events = vec![pair("introduced", "0"), pair("fixed", &component.version)];
+        let range = Value::object([("type", Value::from("ECOSYSTEM")), ("events", Value::Array(events))]);
+        let package = Value::object([
+            ("name", Value::from(component.name.as_str())),
+            ("purl", component.purl.as_str().into()),
+            ("fixed_images", Value::strings(images.iter().map(String::as_str))),
         ]);
-        (id, value)
-    };
-    fixed.into_iter().map(entry).collect()
+        Value::object([("ranges", Value::Array(vec![range])), ("database_specific", package)])
+    });
+    let details =
+        "The patch does not change the version. Only the images in fixed_images are known to have it.";
+    Value::object([
+        ("schema_version", Value::from("1.7.0")),
+        ("id", format!("x_CAIRN-{cve}").into()),
+        ("modified", day.into()),
+        ("upstream", Value::strings([cve])),
+        ("details", details.into()),
+        ("affected", Value::Array(affected.collect())),
+    ])
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
+    const CURL: &str = r#"{"packages": [{"name": "curl", "versionInfo": "8"},
+        {"name": "openssl", "versionInfo": "3+a", "externalRefs": [
+            {"referenceType": "purl", "referenceLocator": "pkg:generic/openssl@3%2Ba"},
+            {"referenceType": "advisory", "referenceLocator": "https://cve.example/CVE-2030-2222"},
+            {"referenceType": "fix", "referenceLocator": "https://cve.example/?id=CVE-2030-1111"}]}]}"#;
+
+    fn image(sboms: &[&str]) -> [Scanned; 1] {
+        let components = sboms.iter().filter_map(|sbom| Component::read(sbom)).collect();
+        [Scanned { name: "core/curl".parse().expect("a name"), image: Digest::of(b"x"), components }]
+    }
+
     #[test]
-    fn a_scanner_is_told_in_which_image_a_patch_fixes_what_it_finds() {
-        let sbom = r#"{"packages": [{"name": "curl", "versionInfo": "8.14.1",
-            "sourceInfo": "patched with cookie.patch (CVE-2025-9086), build.patch"}]}"#;
-        let component = Component::read(sbom).expect("a package");
-        assert_eq!(component.patches, ["cookie.patch (CVE-2025-9086)", "build.patch"]);
-        let image = Digest::of(b"x");
-        let name = "core/curl".parse().expect("a name");
-        let images = [Scanned { name, image, components: vec![component] }];
-        let vex = vex("images.example", "2026-12-21T00:00:00Z", &images).compact();
-        let product =
-            format!("pkg:oci/curl@sha256%3A{}?repository_url=images.example/core/curl", image.hex());
-        for said in ["\"CVE-2025-9086\"", &product, "pkg:generic/curl@8.14.1", "\"fixed\""] {
-            assert!(vex.contains(said), "{said} in {vex}");
+    fn a_fix_in_a_linked_library_is_stated_once_for_the_image() {
+        let images = image(&[CURL, CURL]);
+        let by_cve = fixes_by_cve(&images);
+        assert_eq!(by_cve.len(), 1);
+        let products = format!(
+            r#"[{{"@id":"pkg:oci/curl@sha256%3A{}","subcomponents":[{{"@id":"pkg:generic/openssl@3%2Ba"}}]}}]"#,
+            images[0].image.hex()
+        );
+        let statement = statement("CVE-2030-1111", &by_cve["CVE-2030-1111"]);
+        assert_eq!(statement.get("products").map(Value::compact), Some(products));
+    }
+
+    #[test]
+    fn a_patched_copy_does_not_hide_an_unpatched_one() {
+        let unpatched = CURL.replace(r#""fix""#, r#""advisory""#);
+        assert!(fixes_by_cve(&image(&[CURL, &unpatched])).is_empty());
+    }
+
+    #[test]
+    fn images_of_earlier_releases_keep_their_fixes() {
+        let images = image(&[r#"{"packages": [{"name": "curl", "versionInfo": "8.14.1",
+            "sourceInfo": "patched with cookie.patch (CVE-2025-9086), build.patch"}]}"#]);
+        assert_eq!(images[0].components[0].patches, ["cookie.patch (CVE-2025-9086)", "build.patch"]);
+        let fixes = &fixes_by_cve(&images)["CVE-2025-9086"];
+        let record = osv("CVE-2025-9086", "2026-12-21T00:00:00Z", fixes).compact();
+        for part in [r#""id":"x_CAIRN-CVE-2025-9086""#, "pkg:generic/curl@8.14.1", &images[0].image.hex()] {
+            assert!(record.contains(part), "{part} in {record}");
         }
-        let osv = osv("2026-12-21T00:00:00Z", &images);
-        let (id, entry) = osv.first_key_value().expect("one");
-        assert_eq!(id, "CAIRN-CVE-2025-9086");
-        assert!(entry.compact().contains(r#""events":[{"introduced":"0"},{"fixed":"8.14.1"}]"#), "{entry:?}");
     }
 }
