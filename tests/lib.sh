@@ -84,10 +84,9 @@ check_equal() {
     fi
 }
 
-# finish: prints the counts and exits. A suite that ran no check does not pass.
+# finish: the last command of a suite. Prints the counts. A suite that ran no check does not pass.
 finish() {
     echo "$passed passed, $failed failed, $skipped skipped"
     [ "$failed" = 0 ] || exit 1
     [ "$passed" != 0 ] || exit 77
-    exit 0
 }
