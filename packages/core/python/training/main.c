@@ -4,6 +4,7 @@
 #include <Python.h>
 #include <dirent.h>
 #include <pthread.h>
+#include <signal.h>
 #include <sys/stat.h>
 
 static _Alignas(4096) char heap[768 << 20], stack[16 << 20];
