@@ -1,6 +1,7 @@
 //! From logical lines to stages: the frame of the parser.
 
 mod instructions;
+pub(super) mod mount;
 
 use std::cell::Cell;
 use std::collections::HashSet;

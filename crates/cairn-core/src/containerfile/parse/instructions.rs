@@ -2,12 +2,12 @@
 
 use std::collections::HashSet;
 
-use super::{Line, Parser};
+use super::{Line, Parser, mount};
 use crate::containerfile::expand::Rules;
 use crate::containerfile::flags::Flags;
 use crate::containerfile::heredoc::Mark;
 use crate::containerfile::split::{self, NoJson};
-use crate::containerfile::{Add, Arg, Command, Copy, Error, Heredoc, Kind, Pair, Run, Transfer, Word, mount};
+use crate::containerfile::{Add, Arg, Command, Copy, Error, Heredoc, Kind, Pair, Run, Transfer, Word};
 
 /// Parses one line. Also says where the last here-document ends, if there is one.
 pub(super) fn parse(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {

@@ -1,7 +1,7 @@
 //! `RUN --mount=type=cache,target=/x,…`: a line of comma-separated fields.
 
-use super::parse::Parser;
-use super::{Error, Mount, Word};
+use super::Parser;
+use crate::containerfile::{Error, Mount, Word};
 
 /// The keys a mount may have, under all their names.
 pub const MOUNT_KEYS: [&str; 17] = [
