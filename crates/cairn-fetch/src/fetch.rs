@@ -159,7 +159,7 @@ impl Fetcher {
             Place::File(path) => Ok(copy_file(path, part)?),
             Place::Http(url, named) => self.http().download(url, *named, part, progress),
             Place::Debian(path) => self.debian(path, checksum, part, progress),
-            Place::Registry(registry, path) => self.registry(*registry, path, part, progress),
+            Place::Registry(registry, path) => self.registry(*registry, path, checksum, part, progress),
             Place::Unknown(_) => Err(AttemptError::UnknownScheme),
         }
     }
@@ -181,13 +181,14 @@ impl Fetcher {
         &self,
         registry: Registry,
         path: &str,
+        checksum: &Digest,
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
         if let Some(base) = self.registries.get(&registry) {
             return self.below(registry.argument(), base, path, part, progress);
         }
-        match clients::find(registry, path)? {
+        match clients::find(registry, path, Some(checksum))? {
             Found::File(file) => Ok(copy_file(&file, part)?),
             Found::Commit(commit) => history::archive(&self.tree, &commit, part),
             Found::Address(url) => self.http().download(&url, Named::ByUser, part, progress),
@@ -267,7 +268,7 @@ impl std::fmt::Display for Place {
 pub fn unhashed(location: &str, into: &Path) -> Result<(), AttemptError> {
     let (address, client) = (location.to_owned(), http::Client::default());
     let found = match Registry::split(location) {
-        Some((registry, path)) => clients::find(registry, path.trim_start_matches('/'))?,
+        Some((registry, path)) => clients::find(registry, path.trim_start_matches('/'), None)?,
         None => Found::Address(address),
     };
     match found {
@@ -275,6 +276,18 @@ pub fn unhashed(location: &str, into: &Path) -> Result<(), AttemptError> {
         Found::Commit(_) => Err(AttemptError::UnknownScheme),
         Found::Address(url) => client.download(&url, Named::ByUser, into, &mut |_| {}),
     }
+}
+
+/// Downloads at most `limit` bytes from an address that the user gave, after those that `part` has.
+pub(crate) fn limited(
+    url: &str,
+    part: &Path,
+    limit: u64,
+    progress: OnProgress<'_>,
+) -> Result<(), AttemptError> {
+    let mut client = http::Client::default();
+    client.limit = limit;
+    client.download(url, Named::ByUser, part, progress)
 }
 
 /// The last part of a location.

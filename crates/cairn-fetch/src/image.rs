@@ -1,22 +1,23 @@
 //! The blobs of an image, from a published directory or its address.
 
-use crate::fetch;
+use crate::fetch::{self, AttemptError, Progress};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, MAX_DOCUMENT};
 use cairn_core::layout;
 use cairn_core::report::Report;
-use cairn_core::store::Store;
+use cairn_core::store::{Lock, Store};
 use flate2::read::GzDecoder;
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::Path;
+use std::time::{Duration, Instant};
 
 /// Brings all blobs of an image that the store lacks; gives the bytes that came.
 pub fn pull(store: &Store, places: &[String], manifest: &Digest, output: &dyn Report) -> Result<u64> {
     let mut problems = Vec::new();
     for place in places {
-        match from(store, place, manifest) {
+        match from(store, place, manifest, output) {
             Ok(bytes) => return Ok(bytes),
             Err(problem) => {
                 output.note(&format!("{place}: {problem}"));
@@ -28,42 +29,89 @@ pub fn pull(store: &Store, places: &[String], manifest: &Digest, output: &dyn Re
     Err(problems.into_iter().fold(failure, Failure::cause))
 }
 
-fn from(store: &Store, place: &str, manifest: &Digest) -> std::result::Result<u64, String> {
+fn from(
+    store: &Store,
+    place: &str,
+    manifest: &Digest,
+    output: &dyn Report,
+) -> std::result::Result<u64, String> {
     if !place.contains("://") {
         let image = layout::import(store, Path::new(place), manifest).map_err(|e| e.to_string())?;
         return Ok(image.layers.iter().map(|layer| layer.size).sum());
     }
     let (place, limit) = (place.trim_end_matches('/'), MAX_DOCUMENT as u64);
-    let mut bytes = blob(store, place, manifest, limit)?;
+    let mut bytes = blob(store, place, manifest, limit, output)?;
     let read = |digest| store.read_blob_small(digest, limit).map_err(|e| e.to_string());
     let document = read(manifest)?;
     let config = image::config_of(&document).map_err(|e| e.to_string())?;
-    bytes += blob(store, place, &config, limit)?;
+    bytes += blob(store, place, &config, limit, output)?;
     let image = image::read(&document, &read(&config)?).map_err(|e| e.to_string())?;
     for layer in &image.layers {
-        bytes += blob(store, place, &layer.digest, layer.size)?;
+        bytes += blob(store, place, &layer.digest, layer.size, output)?;
     }
     Ok(bytes)
 }
 
-/// One blob of at most `limit` bytes, packed on its way. Nothing is kept of wrong bytes.
-fn blob(store: &Store, place: &str, digest: &Digest, limit: u64) -> std::result::Result<u64, String> {
-    if store.has_blob(digest) {
+/// One blob of at most `limit` bytes, unless the store has it undamaged. Wrong bytes are never kept.
+fn blob(
+    store: &Store,
+    place: &str,
+    digest: &Digest,
+    limit: u64,
+    output: &dyn Report,
+) -> std::result::Result<u64, String> {
+    // One process downloads a blob; another that wants it waits and finds it.
+    let _lock = store.lock(&format!("pull-{}", digest.hex()), Lock::Exclusive).map_err(|e| e.to_string())?;
+    if store.has_blob(digest) && store.open_blob(digest).is_ok() {
         return Ok(0);
     }
-    let part = store.home().join("tmp").join(format!("pull-{}.gz", digest.hex()));
     let url = format!("{place}/blobs/sha256/{}.gz", digest.hex());
-    fetch::unhashed(&url, &part).map_err(|e| format!("{url}: {e}"))?;
-    let unpack = || -> io::Result<u64> {
-        let packed = File::open(&part)?;
-        let bytes = packed.metadata()?.len();
-        let mut writer = store.blob_writer().map_err(io::Error::other)?;
-        io::copy(&mut GzDecoder::new(packed).take(limit + 1), &mut writer)?;
-        writer.commit(Some(*digest)).map_err(io::Error::other)?;
-        Ok(bytes)
+    // Mirrors may compress differently, so a download resumes only from the same address.
+    let part = store.home().join("tmp").join(format!("pull-{}.gz", Digest::of(url.as_bytes()).hex()));
+    loop {
+        let resumed = part.exists();
+        download(&url, &part, limit, output).map_err(|e| format!("{url}: {e}"))?;
+        let stored = decompress(store, &part, digest, limit);
+        fs::remove_file(&part).map_err(|e| format!("{}: {e}", part.display()))?;
+        // The file may have changed on the server since the first part came.
+        if stored.is_ok() || !resumed {
+            return stored.map_err(|e| format!("{url}: {e}"));
+        }
+    }
+}
+
+fn download(
+    url: &str,
+    part: &Path,
+    limit: u64,
+    output: &dyn Report,
+) -> std::result::Result<(), AttemptError> {
+    let mut last = (Instant::now(), part.metadata().map_or(0, |meta| meta.len()));
+    let mut progress = |Progress { bytes, total }: Progress| {
+        let elapsed = last.0.elapsed();
+        if let Some(total) = total.filter(|_| elapsed > Duration::from_secs(5)) {
+            let left =
+                total.saturating_sub(bytes) / (bytes.saturating_sub(last.1) / elapsed.as_secs()).max(1);
+            output.note(&format!("{} of {} MiB of a layer, about {left} s left", bytes >> 20, total >> 20));
+            last = (Instant::now(), bytes);
+        }
     };
-    let unpacked = unpack();
-    // Whole or wrong, it has served its purpose.
-    let _ = fs::remove_file(&part);
-    unpacked.map_err(|e| format!("{url}: {e}"))
+    // gzip makes incompressible data longer.
+    let limit = limit.saturating_add(limit / 8 + 1024);
+    fetch::limited(url, part, limit, &mut progress).inspect_err(|error| {
+        if matches!(error, AttemptError::TooLarge(_)) {
+            // `gc` removes it otherwise.
+            let _ = fs::remove_file(part);
+        }
+    })
+}
+
+/// Returns the compressed size.
+fn decompress(store: &Store, part: &Path, digest: &Digest, limit: u64) -> io::Result<u64> {
+    let compressed = File::open(part)?;
+    let bytes = compressed.metadata()?.len();
+    let mut writer = store.blob_writer().map_err(io::Error::other)?;
+    io::copy(&mut GzDecoder::new(compressed).take(limit + 1), &mut writer)?;
+    writer.commit(Some(*digest)).map_err(io::Error::other)?;
+    Ok(bytes)
 }

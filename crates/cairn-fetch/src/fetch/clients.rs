@@ -10,6 +10,7 @@
 //! ```
 
 use super::AttemptError;
+use cairn_core::digest::{self, Digest};
 use cairn_core::plan::Registry;
 use std::env;
 use std::fs;
@@ -28,18 +29,21 @@ pub(super) enum Found {
     Commit(String),
 }
 
-/// Asks the registry's client for the file at `path`.
-pub(super) fn find(registry: Registry, path: &str) -> Result<Found, AttemptError> {
+/// Asks the registry's client for the file at `path`, whose `checksum` may be known.
+pub(super) fn find(registry: Registry, path: &str, checksum: Option<&Digest>) -> Result<Found, AttemptError> {
     let entry = registry.entry(path).map_err(|expected| AttemptError::Client(expected.to_owned()))?;
     match registry {
         Registry::Crates => {
-            if let Some(file) = cached(entry.file) {
+            if let Some(file) = cached(entry.file, checksum) {
                 return Ok(Found::File(file));
             }
             ask(registry, "cargo", &["info", "--quiet", &format!("{}@{}", entry.name, entry.version)])?;
             let missing =
                 || AttemptError::Client("cargo did not keep the crate: 1.82 or newer does".to_owned());
-            cached(entry.file).map(Found::File).ok_or_else(missing)
+            cached(entry.file, checksum)
+                .or_else(|| cached(entry.file, None))
+                .map(Found::File)
+                .ok_or_else(missing)
         }
         Registry::Npm => {
             let said = ask(
@@ -66,12 +70,16 @@ fn address(said: &str, file: &str) -> Result<Found, AttemptError> {
     words.into_iter().find(fits).map(|word| Found::Address(word.to_owned())).ok_or_else(missing)
 }
 
-/// A crate in cargo's cache; its hash is checked like that of any other file.
-fn cached(file: &str) -> Option<PathBuf> {
+/// A crate in cargo's cache. Several registries may have one of that name.
+fn cached(file: &str, checksum: Option<&Digest>) -> Option<PathBuf> {
     let home = env::var_os("CARGO_HOME").map(PathBuf::from);
     let home = home.or_else(|| Some(PathBuf::from(env::var_os("HOME")?).join(".cargo")))?;
     let registries = fs::read_dir(home.join("registry/cache")).ok()?;
-    registries.flatten().map(|registry| registry.path().join(file)).find(|file| file.is_file())
+    let hash = |file: &PathBuf| Some(digest::copy(fs::File::open(file).ok()?, io::sink()).ok()?.0);
+    registries
+        .flatten()
+        .map(|registry| registry.path().join(file))
+        .find(|file| file.is_file() && checksum.is_none_or(|sum| hash(file) == Some(*sum)))
 }
 
 fn is_program(name: &str) -> bool {

@@ -38,6 +38,7 @@ fn run(git: &mut Command) -> Result<Vec<u8>, AttemptError> {
         Err(error) => error.to_string(),
     };
     Err(AttemptError::Client(format!(
-        "git: {reason}; this source needs a clone with its history (git fetch --unshallow), or a mirror in TREE_MIRROR"
+        "git: {reason}; this source needs a clone with its history (git fetch --unshallow; in a partial \
+         clone, git fetch --refetch --no-filter), or a mirror in TREE_MIRROR"
     )))
 }

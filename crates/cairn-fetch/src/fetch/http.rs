@@ -67,6 +67,8 @@ pub(super) struct Client {
     proxies: Proxies,
     patience: Patience,
     is_inward: fn(IpAddr) -> bool,
+    /// The longest answer, in bytes.
+    pub limit: u64,
 }
 
 impl Default for Client {
@@ -122,6 +124,7 @@ impl Client {
             proxies,
             patience,
             is_inward,
+            limit: MAX_BYTES,
         }
     }
 
@@ -258,8 +261,8 @@ impl Client {
                 Err(_) => return Err(passing(AttemptError::Cut { bytes, total })),
             };
             bytes += n as u64;
-            if bytes > MAX_BYTES {
-                return Err(AttemptError::TooLarge(MAX_BYTES).into());
+            if bytes > self.limit {
+                return Err(AttemptError::TooLarge(self.limit).into());
             }
             file.write_all(&buffer[..n])?;
             progress(Progress { bytes, total });
