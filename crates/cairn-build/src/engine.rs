@@ -36,7 +36,7 @@ mod stage;
 pub mod workers;
 mod worklist;
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs::File;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -59,6 +59,7 @@ use cairn_core::digests::Digests;
 use workers::Workers;
 
 pub use attempt::Attempt;
+pub use finished::roots_except;
 pub use part::Part;
 use pulled::Alone;
 pub use shell::{Shell, ShellEnd, Streams};
@@ -122,6 +123,11 @@ pub struct Engine {
     /// Finished images that somebody else built and that the caller has found reason to
     /// use. Neither they nor what only they need is built.
     pub imported: BTreeMap<Name, BuildRecord>,
+    /// Packages whose own build is asked for: it goes before a pulled image, and with
+    /// [`Options::update`] nothing else will do.
+    pub targets: BTreeSet<Name>,
+    /// Packages that `--build-context` replaces, and all above them.
+    pub replaced: BTreeSet<Name>,
     alone: OnceLock<BTreeMap<Name, Alone>>,
     trees: Trees,
     images: Mutex<HashMap<Digest, Arc<Image>>>,
@@ -188,6 +194,8 @@ impl Engine {
             progress: Arc::new(Silent),
             digests: Mutex::new(Digests::default()),
             imported: BTreeMap::new(),
+            targets: BTreeSet::new(),
+            replaced: BTreeSet::new(),
             alone: OnceLock::new(),
             images: Mutex::new(HashMap::new()),
             busy: AtomicUsize::new(0),

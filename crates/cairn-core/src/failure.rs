@@ -10,7 +10,7 @@
 //! ```
 
 use crate::json::Value;
-use crate::text::visible;
+use crate::text::{redact, visible, visible_line};
 
 /// The exit statuses that cairn promises.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -96,6 +96,12 @@ impl Failure {
         self
     }
 
+    /// What and why, in one line.
+    pub fn line(&self) -> String {
+        let parts: Vec<&str> = std::iter::once(&self.what).chain(&self.causes).map(String::as_str).collect();
+        visible_line(parts.join("; "))
+    }
+
     /// The lines for a terminal.
     pub fn text(&self, colours: bool) -> String {
         let (red, bold, end) = if colours { ("\x1b[1;31m", "\x1b[1m", "\x1b[0m") } else { ("", "", "") };
@@ -106,7 +112,7 @@ impl Failure {
         for hint in &self.hints {
             text += &format!("{bold}Hint:{end} {}\n", visible(hint));
         }
-        text
+        redact(&text)
     }
 
     /// The same facts for a script.

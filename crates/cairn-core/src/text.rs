@@ -158,9 +158,34 @@ pub fn is_text(bytes: &[u8]) -> bool {
         .is_ok_and(|t| !t.chars().any(|c| c.is_control() && !matches!(c, '\n' | '\t' | '\r')))
 }
 
+/// The text without the user name and password of any URL in it.
+pub fn redact(text: &str) -> String {
+    let mut parts = text.split("://");
+    let mut clean = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let url = part.split(|c: char| c.is_whitespace() || c == '"').next().unwrap_or_default();
+        let authority = url.split('/').next().unwrap_or_default();
+        // A password with an unescaped slash looks like a port that is not a number.
+        let bad_port = !authority.starts_with('[')
+            && authority.split_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_err());
+        let end = authority.rfind('@').or_else(|| url.find('@').filter(|_| bad_port));
+        clean += "://";
+        clean += &part[end.map_or(0, |at| at + 1)..];
+    }
+    clean
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_url_loses_its_password_and_nothing_else() {
+        for login in ["u:p@", "token@", "u:p@q@", "u:p/q@", ""] {
+            let text = |login: &str| format!("see http://{login}h:80/a@b and \"https://{login}h\", me@h");
+            assert_eq!(redact(&text(login)), text(""));
+        }
+    }
 
     #[test]
     fn numbers_are_found_in_the_names_of_patches() {

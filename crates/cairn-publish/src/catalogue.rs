@@ -12,7 +12,9 @@ mod picture;
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::tree::Name;
-use std::collections::BTreeMap;
+use cairn_trust::verdict::Verdict;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 use crate::contents::File;
 use crate::folder::{Error, Folder};
@@ -24,6 +26,14 @@ pub struct Site {
     pub repository: String,
     /// What the list of images was made of, as a commit.
     pub state: String,
+    pub has_signers: bool,
+}
+
+impl Site {
+    /// What a page without a verdict of its own says in a tree without signers.
+    fn warning(&self) -> &'static str {
+        if self.has_signers { "" } else { "<p class=\"verdict wait\">Nobody has signed these images.</p>\n" }
+    }
 }
 
 /// One image and what is known of it.
@@ -41,11 +51,7 @@ pub struct Entry {
     pub packed: u64,
     /// What it is built from.
     pub needs: Vec<Name>,
-    pub rebuilt: Vec<Rebuilt>,
-    /// Who got another image, and what the rule says to that.
-    pub objections: Vec<String>,
-    /// Why the people's rule does not accept it; `None` if it does.
-    pub refused: Option<String>,
+    pub verdict: Rc<Verdict>,
     /// Bytes below it that nobody can read, each with its reason; the first is the seed.
     pub opaque: Vec<String>,
     /// Applied fixes, as Debian's patches are called.
@@ -53,17 +59,6 @@ pub struct Entry {
     pub sources: Vec<Source>,
     /// How many; [`files`] writes their list.
     pub files: u64,
-}
-
-/// Somebody who built the same bytes.
-#[derive(Debug)]
-pub struct Rebuilt {
-    pub person: String,
-    pub organisation: String,
-    /// As `AMD EPYC, Debian 13, cairn 0.1`.
-    pub machine: String,
-    /// `2026-12-18`
-    pub day: String,
 }
 
 /// An archive that it was compiled from.
@@ -83,7 +78,8 @@ pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Erro
             users.entry(need).or_default().push(&entry.name);
         }
     }
-    let known = |name: &Name| entries.iter().any(|entry| entry.name == *name);
+    let names: BTreeSet<&Name> = entries.iter().map(|entry| &entry.name).collect();
+    let known = |name: &Name| names.contains(name);
     folder.put("style.css", include_bytes!("catalogue/style.css"))?;
     folder.put("search.js", include_bytes!("catalogue/search.js"))?;
     for entry in entries {
@@ -96,6 +92,6 @@ pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Erro
 }
 
 /// Writes the page with the files of one image.
-pub fn files(folder: &Folder, name: &Name, files: &[File]) -> Result<(), Error> {
-    folder.put(&format!("{name}/files.html"), package::files(name, files).as_bytes()).map(drop)
+pub fn files(folder: &Folder, site: &Site, name: &Name, files: &[File]) -> Result<(), Error> {
+    folder.put(&format!("{name}/files.html"), package::files(site, name, files).as_bytes()).map(drop)
 }

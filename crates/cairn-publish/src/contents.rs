@@ -1,12 +1,11 @@
 //! What is in an image: its files, and the SBOMs among them.
 
 use cairn_core::image::Image;
-use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Kind, ReadError, Reader};
 use std::collections::BTreeMap;
 use std::io::{BufReader, Read};
 
-use crate::folder::Error;
+use crate::folder::{Error, Folder, blob_path};
 
 /// Where packages keep what they say of themselves: `NAME.spdx.json`.
 const SBOMS: &[u8] = b"var/lib/db/sbom/";
@@ -31,11 +30,12 @@ pub struct File {
 }
 
 /// Reads all layers: of several, the topmost that has a path counts.
-pub fn read(store: &Store, image: &Image) -> Result<Contents, Error> {
+pub fn read(folder: &Folder, image: &Image) -> Result<Contents, Error> {
     let mut files: BTreeMap<Vec<u8>, (File, Option<Vec<u8>>)> = BTreeMap::new();
     for layer in &image.layers {
         let damaged = |source: ReadError| Error::Layer { layer: layer.digest, source };
-        let layer = BufReader::with_capacity(1 << 20, store.open_blob(&layer.digest)?);
+        let layer = std::fs::File::open(folder.path(&blob_path(&layer.digest))).map_err(Error::Read)?;
+        let layer = BufReader::with_capacity(1 << 20, layer);
         let mut reader = Reader::new(layer, Accept::Layer);
         while let Some(entry) = reader.next_entry().map_err(damaged)? {
             let link = match &entry.kind {

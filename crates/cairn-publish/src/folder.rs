@@ -1,11 +1,13 @@
 //! Writing into a folder that others read at the same time.
 
 use cairn_core::digest::{self, Digest};
-use cairn_core::store::{self, Store};
-use flate2::Compression;
-use flate2::write::GzEncoder;
+use cairn_core::json::Value;
+use rustix::fs::{FlockOperation, flock};
+use std::cell::RefCell;
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
+use std::os::unix::fs::{MetadataExt, symlink};
 use std::path::{Path, PathBuf};
 
 /// Why something cannot be published.
@@ -15,92 +17,136 @@ pub enum Error {
     Write { path: PathBuf, source: io::Error },
     #[error("layer {layer}: {source}")]
     Layer { layer: Digest, source: cairn_core::tar::ReadError },
-    #[error("cannot read the store: {0}")]
+    #[error("cannot read a published file: {0}")]
     Read(io::Error),
+    #[error("{0} is damaged or missing, and this store has no good copy")]
+    Lost(Digest),
     #[error(transparent)]
-    Store(#[from] store::Error),
-    #[error(transparent)]
-    Image(#[from] cairn_core::layout::Error),
+    Image(#[from] cairn_core::image::Error),
 }
 
-/// The published folder.
+/// The published folder. One process at a time writes to it.
 #[derive(Debug)]
 pub struct Folder {
     root: PathBuf,
+    _lock: File,
+    /// Directories whose entries changed since the last [`Folder::sync`].
+    changed: RefCell<BTreeSet<PathBuf>>,
 }
 
 impl Folder {
-    /// The folder at `root`, made if it is not there.
+    /// The folder at `root`, made if it is not there. Waits for another writer to finish.
     pub fn open(root: &Path) -> Result<Folder, Error> {
         fs::create_dir_all(root).map_err(at(root))?;
-        Ok(Folder { root: root.to_owned() })
+        let lock = File::open(root).map_err(at(root))?;
+        flock(&lock, FlockOperation::LockExclusive).map_err(|errno| at(root)(errno.into()))?;
+        Ok(Folder { root: root.to_owned(), _lock: lock, changed: RefCell::default() })
     }
 
     pub fn path(&self, path: &str) -> PathBuf {
         self.root.join(path)
     }
 
+    /// A JSON file, unless it is missing or damaged.
+    pub(crate) fn json(&self, path: &str) -> Option<Value> {
+        Value::parse(&fs::read(self.path(path)).ok()?).ok()
+    }
+
     /// Makes `path` hold `bytes`; gives whether that changed anything.
     pub fn put(&self, path: &str, bytes: &[u8]) -> Result<bool, Error> {
-        let path = self.path(path);
-        if fs::read(&path).is_ok_and(|old| old == bytes) {
+        if fs::read(self.path(path)).is_ok_and(|old| old == bytes) {
             return Ok(false);
         }
-        whole(&path, |file| file.write_all(bytes))?;
+        self.write(path, |file| file.write_all(bytes))?;
         Ok(true)
     }
 
-    /// Puts a blob of the store into `blobs/`, hashed on its way, and a packed copy beside it.
-    /// Gives the packed size.
-    pub fn blob(&self, store: &Store, digest: &Digest) -> Result<u64, Error> {
-        let path = self.path(&blob_path(digest));
-        let packed = packed_path(&path);
-        let size = |path: &Path| fs::metadata(path).map(|meta| meta.len()).ok();
-        if let Some(known) = size(&packed)
-            && size(&path) == store.blob_size(digest)
-        {
-            return Ok(known);
-        }
-        whole(&path, |file| store.copy_blob(digest, file).map(drop).map_err(io::Error::other))?;
-        whole(&packed, |file| {
-            let mut packer = GzEncoder::new(file, Compression::best());
-            store.copy_blob(digest, &mut packer).map_err(io::Error::other)?;
-            packer.finish().map(drop)
-        })?;
-        size(&packed).ok_or_else(|| at(&packed)(io::ErrorKind::NotFound.into()))
-    }
-
-    pub fn has_source(&self, hash: &Digest) -> bool {
-        self.path(&source_path(hash)).exists()
-    }
-
-    /// Puts a source into `sources/`, if the store has it; gives whether it is there.
-    pub fn source(&self, store: &Store, hash: &Digest) -> Result<bool, Error> {
-        if self.has_source(hash) {
-            return Ok(true);
-        }
-        let path = self.path(&source_path(hash));
-        let Ok(from) = store.open_source(hash) else { return Ok(false) };
-        whole(&path, |file| match digest::copy(&from, file)? {
-            (got, _) if got == *hash => Ok(()),
-            _ => Err(io::Error::other("the store's copy is damaged: cairn fsck --delete")),
-        })?;
-        Ok(true)
+    /// Replaces a file. Its content is on the disk before it has its name.
+    pub(crate) fn write(
+        &self,
+        path: &str,
+        write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>,
+    ) -> Result<(), Error> {
+        self.replace(path, |part| {
+            let mut file = BufWriter::with_capacity(1 << 20, File::create_new(part)?);
+            write(&mut file)?;
+            file.into_inner()?.sync_all()
+        })
     }
 
     /// Makes `link` another name of `file`, both relative to the folder.
-    pub fn link(&self, file: &str, link: &str) -> Result<(), Error> {
-        let (file, link) = (self.path(file), self.path(link));
-        if link.exists() {
+    pub(crate) fn link(&self, file: &str, link: &str) -> Result<(), Error> {
+        let file = self.path(file);
+        if is_same(&file, &self.path(link)).unwrap_or(false) {
             return Ok(());
         }
-        parent(&link)?;
-        match fs::hard_link(&file, &link) {
-            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(()),
-            // Some file systems have no hard links.
-            Err(_) => whole(&link, |out| io::copy(&mut File::open(&file)?, out).map(drop)),
-            Ok(()) => Ok(()),
+        // Some file systems have no hard links.
+        self.replace(link, |part| fs::hard_link(&file, part))
+            .or_else(|_| self.write(link, |out| io::copy(&mut File::open(&file)?, out).map(drop)))
+    }
+
+    /// Makes `link` a symbolic link, if the file system has them.
+    pub(crate) fn symlink(&self, target: &str, link: &str) -> Result<(), Error> {
+        let old = fs::read_link(self.path(link)).ok();
+        if old.as_deref() == Some(Path::new(target)) {
+            return Ok(());
         }
+        match self.replace(link, |part| symlink(target, part)) {
+            Err(Error::Write { source, .. })
+                if old.is_none()
+                    && matches!(
+                        source.kind(),
+                        io::ErrorKind::PermissionDenied | io::ErrorKind::Unsupported
+                    ) =>
+            {
+                Ok(())
+            }
+            made => made,
+        }
+    }
+
+    /// Waits until every name written so far is on the disk.
+    pub(crate) fn sync(&self) -> Result<(), Error> {
+        let changed = self.changed.take();
+        changed.iter().try_for_each(|dir| File::open(dir).and_then(|dir| dir.sync_all()).map_err(at(dir)))
+    }
+
+    /// Removes what interrupted runs left behind, and lists all other files, sorted.
+    pub(crate) fn sweep(&self) -> Result<BTreeSet<String>, Error> {
+        let (mut files, mut open) = (BTreeSet::new(), vec![String::new()]);
+        while let Some(dir) = open.pop() {
+            let entries = match fs::read_dir(self.path(&dir)) {
+                Err(_) if dir == "lost+found/" => continue,
+                entries => entries.map_err(at(&self.path(&dir)))?,
+            };
+            for entry in entries {
+                let entry = entry.map_err(Error::Read)?;
+                let name = entry.file_name().to_string_lossy().into_owned();
+                if entry.file_type().map_err(Error::Read)?.is_dir() {
+                    open.extend((!name.starts_with('.')).then(|| format!("{dir}{name}/")));
+                } else if is_temporary(&dir, &name) {
+                    fs::remove_file(entry.path()).map_err(at(&entry.path()))?;
+                } else {
+                    files.insert(format!("{dir}{name}"));
+                }
+            }
+        }
+        Ok(files)
+    }
+
+    /// Makes a file beside its place and renames it.
+    fn replace(&self, path: &str, make: impl FnOnce(&Path) -> io::Result<()>) -> Result<(), Error> {
+        let parents = Path::new(path).ancestors().skip(1).map(|dir| self.root.join(dir));
+        self.changed.borrow_mut().extend(parents);
+        let path = self.path(path);
+        fs::create_dir_all(path.parent().unwrap_or(&self.root)).map_err(at(&path))?;
+        let name = path.file_name().unwrap_or_default().to_string_lossy();
+        let part = path.with_file_name(format!(".{name}.{}", std::process::id()));
+        make(&part).and_then(|()| fs::rename(&part, &path)).map_err(|source| {
+            // The next run removes it otherwise.
+            let _ = fs::remove_file(&part);
+            at(&path)(source)
+        })
     }
 }
 
@@ -114,32 +160,21 @@ pub fn source_path(hash: &Digest) -> String {
     format!("sources/{}", hash.hex())
 }
 
-/// The packed copy of a file, where web servers look for it.
-pub fn packed_path(path: &Path) -> PathBuf {
-    let mut name = path.as_os_str().to_owned();
-    name.push(".gz");
-    name.into()
+/// `.NAME.PID`, where NAME is of a kind that cairn writes.
+fn is_temporary(dir: &str, name: &str) -> bool {
+    let Some((stem, pid)) = name.strip_prefix('.').and_then(|name| name.rsplit_once('.')) else {
+        return false;
+    };
+    let is_ours = ["blobs/", "sources/", "v2/", "extensions/"].iter().any(|top| dir.starts_with(top))
+        || [".json", ".html", "style.css", "search.js", "oci-layout"].iter().any(|end| stem.ends_with(end));
+    is_ours && pid.parse::<u32>().is_ok()
 }
 
-/// Writes a file beside its place and renames it when it is whole.
-fn whole(path: &Path, write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>) -> Result<(), Error> {
-    parent(path)?;
-    let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let part = path.with_file_name(format!(".{name}.{}", std::process::id()));
-    let written = File::create(&part).and_then(|file| {
-        let mut file = BufWriter::with_capacity(1 << 20, file);
-        write(&mut file)?;
-        file.flush()
-    });
-    written.and_then(|()| fs::rename(&part, path)).map_err(|source| {
-        // The half-written file is of no use to anybody.
-        let _ = fs::remove_file(&part);
-        at(path)(source)
-    })
-}
-
-fn parent(path: &Path) -> Result<(), Error> {
-    path.parent().map_or(Ok(()), |folder| fs::create_dir_all(folder).map_err(at(folder)))
+/// One file under two names, or two with the same content.
+fn is_same(one: &Path, other: &Path) -> io::Result<bool> {
+    let identity = |path: &Path| fs::metadata(path).map(|meta| (meta.dev(), meta.ino()));
+    let hash = |path: &Path| digest::copy(File::open(path)?, io::sink());
+    Ok(identity(one)? == identity(other)? || hash(one)? == hash(other)?)
 }
 
 fn at(path: &Path) -> impl FnOnce(io::Error) -> Error + '_ {

@@ -9,27 +9,33 @@
 //!   index.json, oci-layout     all of it as an OCI layout
 //!   v2/                        the same as a registry, for docker, podman, skopeo, containerd
 //!     index.json               the answer to `GET /v2/`
-//!     NAME/manifests/…         by digest and by tag; the ending says the media type
+//!     NAME/manifests/…         by digest and by tag, each also with the ending .manifest
+//!     NAME/links/TAG           a symbolic link, from which nginx reads the digest of a tag
 //!     NAME/blobs/sha256:HEX    links to blobs/
 //!     NAME/referrers/…         SBOM and provenance of an image
 //!     NAME/tags/list
 //!   extensions/v2/NAME/signatures/sha256:HEX    people's votes, where podman and skopeo ask
 //! ```
 //!
-//! Blobs come first, then what names them, each file whole or not at all: whoever reads while
-//! a new version is written sees the old state or the new one.
+//! Blobs are synced first, then what names them, each file whole or not at all: whoever reads
+//! while a new version is written sees the old state or the new one. [`push`] copies images to
+//! another registry instead. Both take only an [`outgoing::Outgoing`].
 
 #![forbid(unsafe_code)]
 
 pub mod advisories;
+mod blobs;
 pub mod catalogue;
 pub mod contents;
 mod folder;
-pub mod metadata;
-pub mod platforms;
+mod inventory;
+mod metadata;
+pub mod outgoing;
+mod platforms;
+pub mod publish;
+pub mod push;
 mod referrer;
 mod registry;
+pub mod repository;
 
 pub use folder::{Error, Folder};
-pub use referrer::Referrer;
-pub use registry::{Published, Upload, image, index};

@@ -1,66 +1,111 @@
-//! What is known of one image, for its page and for the documents beside it.
+//! What is known of one image, kept in `GROUP/NAME/images/HEX.json`: a later run, with another
+//! store or a newer tree, writes its page and its documents from that.
 
 use crate::advisories::Component;
-use crate::catalogue::{self, Entry, Rebuilt, Source};
-use crate::{Folder, Published, Referrer, contents};
-use cairn_build::{Built, Engine};
+use crate::blobs::Stored;
+use crate::catalogue::{Entry, Source};
+use crate::contents::Contents;
+use crate::folder::{Folder, source_path};
+use crate::referrer::Referrer;
 use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
 use cairn_core::json::Value;
-use cairn_core::layout;
-use cairn_core::tree::Package;
-use cairn_sign::vouched::Vouched;
-use std::fs;
-use std::path::Path;
-use std::process::Command;
+use cairn_core::text::redact;
+use cairn_core::tree::{self, Name, Package};
+use cairn_trust::verdict::Verdict;
+use std::rc::Rc;
 
-/// Read out of the image once, and then kept beside its page.
-pub struct Known {
-    provenance: String,
+#[derive(Default)]
+pub struct Metadata {
+    /// `None` for an older version that an earlier cairn published.
+    pub definition: Option<Digest>,
+    /// What built it.
+    pub engine: String,
+    about: String,
+    needs: Vec<Name>,
+    opaque: Vec<String>,
+    sources: Vec<(Digest, String)>,
     files: i64,
     sboms: Vec<String>,
 }
 
-impl Known {
-    pub fn of(engine: &Engine, folder: &Folder, built: &Built) -> std::result::Result<Known, crate::Error> {
-        let record = &built.record;
-        let path = format!("{}/image.json", record.name);
-        let kept = fs::read(folder.path(&path)).ok().and_then(|bytes| Value::parse(&bytes).ok());
-        let (files, sboms) = match kept.and_then(|kept| read(&kept, &record.image)) {
-            Some(known) => known,
-            None => {
-                let image = layout::image(&engine.store, &record.image)?;
-                let inside = contents::read(&engine.store, &image)?;
-                catalogue::files(folder, &record.name, &inside.files)?;
-                let sboms = inside.sboms.iter().map(|text| String::from_utf8_lossy(text).into_owned());
-                (i64::try_from(inside.files.len()).unwrap_or_default(), sboms.collect())
-            }
+pub fn path(name: &Name, image: &Digest) -> String {
+    format!("{name}/images/{}.json", image.hex())
+}
+
+impl Metadata {
+    /// From its own file, or else from `image.json` if that is about this image.
+    pub fn read(folder: &Folder, name: &Name, image: &Digest) -> Option<Metadata> {
+        let files = [path(name, image), format!("{name}/image.json")];
+        let is_about_it = |kept: &Value| kept.get("image") == Some(&Value::from(image.to_string()));
+        let kept = files.iter().filter_map(|file| folder.json(file)).find(is_about_it)?;
+        let text = |key: &str| kept.get(key).and_then(Value::as_str).unwrap_or_default().to_owned();
+        let texts = |key: &str| -> Vec<String> {
+            let list = kept.get(key).and_then(Value::as_array).unwrap_or_default();
+            list.iter().filter_map(Value::as_str).map(redact).collect()
         };
-        let document = Value::object([
-            ("name", Value::from(record.name.as_str())),
-            ("version", record.version.as_str().into()),
-            ("image", record.image.to_string().into()),
-            ("definition", record.definition.to_string().into()),
-            ("files", files.into()),
-            ("sboms", Value::strings(sboms.iter().map(String::as_str))),
-        ]);
-        folder.put(&path, document.compact().as_bytes())?;
-        Ok(Known { provenance: provenance(built).compact(), files, sboms })
+        let sources = kept.get("sources").and_then(Value::as_object).unwrap_or_default().iter();
+        Some(Metadata {
+            definition: text("definition").parse().ok(),
+            engine: text("engine"),
+            about: text("about"),
+            needs: texts("needs").iter().filter_map(|need| need.parse().ok()).collect(),
+            opaque: texts("opaque"),
+            sources: sources
+                .filter_map(|(hash, url)| Some((hash.parse().ok()?, url.as_str()?.to_owned())))
+                .collect(),
+            files: kept.get("files")?.as_number()?,
+            sboms: texts("sboms"),
+        })
+    }
+
+    /// Takes in what the tree says of the image.
+    pub fn describe(&mut self, package: &Package, definition: Digest, opaque: Vec<String>) {
+        let sources = package.needs.sources.iter();
+        self.sources = sources.map(|(hash, source)| (*hash, redact(&source.url.to_string()))).collect();
+        self.about = redact(&tree::summary(package).unwrap_or_default());
+        self.needs = package.dependencies().into_iter().cloned().collect();
+        self.definition = Some(definition);
+        self.opaque = opaque;
+    }
+
+    /// Takes in what its layers hold.
+    pub fn set_contents(&mut self, contents: &Contents) {
+        self.files = i64::try_from(contents.files.len()).unwrap_or_default();
+        self.sboms = contents.sboms.iter().map(|text| redact(&String::from_utf8_lossy(text))).collect();
+    }
+
+    pub fn json(&self, name: &Name, stored: &Stored, verdict: &Verdict) -> String {
+        let sources = self.sources.iter().map(|(hash, url)| (hash.to_string(), Value::from(url.as_str())));
+        Value::object([
+            ("name", Value::from(name.as_str())),
+            ("version", label(stored, "version").into()),
+            ("image", stored.image.manifest.to_string().into()),
+            ("definition", self.definition.map_or(Value::Null, |digest| digest.to_string().into())),
+            ("verdict", verdict.status().name().into()),
+            ("engine", self.engine.as_str().into()),
+            ("about", self.about.as_str().into()),
+            ("needs", Value::strings(self.needs.iter().map(Name::as_str))),
+            ("opaque", Value::strings(&self.opaque)),
+            ("sources", Value::object(sources)),
+            ("files", self.files.into()),
+            ("sboms", Value::strings(&self.sboms)),
+        ])
+        .compact()
     }
 
     /// The documents that whoever has the image can ask for.
-    pub fn referrers(&self) -> Vec<Referrer> {
-        let document = |media_type, title: String, content: &str| Referrer {
-            media_type,
-            title,
-            content: content.as_bytes().to_vec(),
-        };
-        let sboms = self.sboms.iter().enumerate();
-        let sboms =
-            sboms.map(|(n, text)| document("application/spdx+json", format!("{}.spdx.json", n + 1), text));
-        sboms
-            .chain([document("application/vnd.in-toto+json", "provenance.json".to_owned(), &self.provenance)])
-            .collect()
+    pub fn referrers(&self, name: &Name, image: &Digest) -> Vec<Referrer> {
+        let sboms = self.sboms.iter().zip(1..).map(|(text, number)| Referrer {
+            media_type: "application/spdx+json",
+            title: format!("{number}.spdx.json"),
+            content: text.clone().into_bytes(),
+        });
+        let provenance = self.definition.map(|definition| Referrer {
+            media_type: "application/vnd.in-toto+json",
+            title: "provenance.json".to_owned(),
+            content: self.provenance(name, image, &definition).compact().into_bytes(),
+        });
+        sboms.chain(provenance).collect()
     }
 
     /// The packages whose SBOMs are in the image.
@@ -69,98 +114,53 @@ impl Known {
     }
 
     /// What its page says.
-    pub fn entry(
-        &self,
-        engine: &Engine,
-        folder: &Folder,
-        one: &Published,
-        said: &Vouched,
-        opaque: Vec<String>,
-    ) -> Result<Entry> {
-        let package = &engine.tree.packages[&one.name];
-        let labels = &one.image.config.labels;
-        let label =
-            |name: &str| labels.get(&format!("org.opencontainers.image.{name}")).cloned().unwrap_or_default();
-        let rebuilt = said.rebuilt.iter().map(|one| Rebuilt {
-            person: one.person.clone(),
-            organisation: one.organisation.clone(),
-            machine: one.machine.clone(),
-            day: one.day.clone(),
-        });
-        Ok(Entry {
-            name: one.name.clone(),
-            about: cairn_core::tree::summary(package)?,
-            version: label("version"),
-            licence: label("licenses"),
-            image: one.image.manifest,
-            config: one.image.config.clone(),
-            size: one.size,
-            packed: one.packed,
-            needs: package.dependencies().into_iter().cloned().collect(),
-            rebuilt: rebuilt.collect(),
-            objections: said.objections.clone(),
-            refused: said.refused.clone(),
-            opaque,
+    pub fn entry(&self, folder: &Folder, name: &Name, stored: &Stored, verdict: Rc<Verdict>) -> Entry {
+        let source = |(hash, url): &(Digest, String)| Source {
+            place: url.clone(),
+            hash: *hash,
+            here: folder.path(&source_path(hash)).exists(),
+        };
+        Entry {
+            name: name.clone(),
+            about: self.about.clone(),
+            version: label(stored, "version"),
+            licence: label(stored, "licenses"),
+            image: stored.image.manifest,
+            config: stored.image.config.clone(),
+            size: stored.size,
+            packed: stored.packed,
+            needs: self.needs.clone(),
+            verdict,
+            opaque: self.opaque.clone(),
             fixes: self.components().into_iter().flat_map(|component| component.patches).collect(),
-            sources: sources(folder, package),
+            sources: self.sources.iter().map(source).collect(),
             files: self.files.unsigned_abs(),
-        })
+        }
+    }
+
+    /// Where the image comes from, as SLSA 1.0 provenance. Build type and builder must be URIs.
+    fn provenance(&self, name: &Name, image: &Digest, definition: &Digest) -> Value {
+        let hash = |digest: &Digest| Value::object([("sha256", Value::from(digest.hex()))]);
+        let named = |name: &str, digest: &Digest| {
+            Value::object([("name", Value::from(name)), ("digest", hash(digest))])
+        };
+        let definition = Value::object([
+            ("buildType", Value::from("urn:cairn:build-type:definition:1")),
+            ("externalParameters", Value::object([("package", Value::from(name.as_str()))])),
+            ("resolvedDependencies", Value::Array(vec![named("definition", definition)])),
+        ]);
+        let builder =
+            format!("urn:cairn:builder:{}", self.engine.split_whitespace().next().unwrap_or("unknown"));
+        let run = Value::object([("builder", Value::object([("id", Value::from(builder))]))]);
+        Value::object([
+            ("_type", Value::from("https://in-toto.io/Statement/v1")),
+            ("subject", Value::Array(vec![named(name.as_str(), image)])),
+            ("predicateType", "https://slsa.dev/provenance/v1".into()),
+            ("predicate", Value::object([("buildDefinition", definition), ("runDetails", run)])),
+        ])
     }
 }
 
-/// What `image.json` keeps, if it is about this image.
-fn read(kept: &Value, image: &Digest) -> Option<(i64, Vec<String>)> {
-    if kept.get("image")?.as_str()? != image.to_string() {
-        return None;
-    }
-    let sboms = kept.get("sboms")?.as_array()?.iter();
-    Some((
-        kept.get("files")?.as_number()?,
-        sboms.map(|text| text.as_str().map(str::to_owned)).collect::<Option<_>>()?,
-    ))
-}
-
-fn sources(folder: &Folder, package: &Package) -> Vec<Source> {
-    let sources = package.needs.sources.iter().map(|(hash, source)| Source {
-        place: source.url.to_string(),
-        hash: *hash,
-        here: folder.has_source(hash),
-    });
-    sources.collect()
-}
-
-/// The version's tag, and `latest`.
-pub fn tags(version: &str) -> Vec<String> {
-    let mut tags = vec![layout::tag(version), "latest".to_owned()];
-    tags.dedup();
-    tags
-}
-
-/// The tree's commit and its time in UTC; `None` if it is no clone with git there.
-pub fn commit(root: &Path) -> Option<(String, String)> {
-    let mut git = Command::new("git");
-    git.arg("-C").arg(root).args(["log", "-1", "--abbrev=12", "--date=format-local:%Y-%m-%dT%H:%M:%SZ"]);
-    let said = git.args(["--format=%h %cd"]).env("TZ", "UTC").output().ok()?;
-    let said = String::from_utf8(said.stdout).ok()?;
-    said.trim().split_once(' ').map(|(commit, time)| (commit.to_owned(), time.to_owned()))
-}
-
-/// Where the image comes from, as an in-toto statement with SLSA's words.
-fn provenance(built: &Built) -> Value {
-    let record = &built.record;
-    let hash = |digest: &Digest| Value::object([("sha256", Value::from(digest.hex()))]);
-    let named =
-        |name: &str, digest: &Digest| Value::object([("name", Value::from(name)), ("digest", hash(digest))]);
-    let definition = Value::object([
-        ("buildType", Value::from("cairn/definition")),
-        ("externalParameters", Value::object([("package", Value::from(record.name.as_str()))])),
-        ("resolvedDependencies", Value::Array(vec![named("definition", &record.definition)])),
-    ]);
-    let run = Value::object([("builder", Value::object([("id", Value::from(record.engine.as_str()))]))]);
-    Value::object([
-        ("_type", Value::from("https://in-toto.io/Statement/v1")),
-        ("subject", Value::Array(vec![named(record.name.as_str(), &record.image)])),
-        ("predicateType", "https://slsa.dev/provenance/v1".into()),
-        ("predicate", Value::object([("buildDefinition", definition), ("runDetails", run)])),
-    ])
+fn label(stored: &Stored, name: &str) -> String {
+    stored.image.config.labels.get(&format!("org.opencontainers.image.{name}")).cloned().unwrap_or_default()
 }

@@ -20,22 +20,27 @@ pub fn platform(os: &str, architecture: &str) -> Value {
 }
 
 /// What a tag holds beside images for `ours`. `document` is what the registry has, `config` that of its
-/// image, if it is one.
-pub fn others(document: &[u8], config: Option<&Value>, ours: &Value) -> Vec<Value> {
-    let Ok(value) = Value::parse(document) else { return Vec::new() };
+/// image, if it is one. `None`: it cannot be told which platform that is for.
+pub fn others(document: &[u8], config: Option<&Value>, ours: &Value) -> Option<Vec<Value>> {
+    let value = Value::parse(document).ok()?;
     let same = |platform: &Value| ["os", "architecture"].iter().all(|key| platform.get(key) == ours.get(key));
     if let Some(entries) = value.get("manifests").and_then(Value::as_array) {
-        let others = entries.iter().filter(|entry| !entry.get("platform").is_some_and(same));
-        return others.cloned().collect();
+        let (replaced, mut kept): (Vec<Value>, Vec<Value>) =
+            entries.iter().cloned().partition(|entry| entry.get("platform").is_some_and(same));
+        // An attestation by buildx goes with its image.
+        kept.retain(|entry| {
+            let subject = entry.get("annotations").and_then(|all| all.get("vnd.docker.reference.digest"));
+            subject.is_none() || !replaced.iter().any(|image| image.get("digest") == subject)
+        });
+        return Some(kept);
     }
-    let text = |key| config.and_then(|config| config.get(key)).and_then(Value::as_str);
-    let (Some(os), Some(architecture)) = (text("os"), text("architecture")) else { return Vec::new() };
-    let theirs = platform(os, architecture);
+    let member = |key: &'static str| Some((key, config?.get(key)?.clone()));
+    let theirs = Value::object([member("architecture")?, member("os")?].into_iter().chain(member("variant")));
     if same(&theirs) {
-        return Vec::new();
+        return Some(Vec::new());
     }
     let media_type = value.get("mediaType").and_then(Value::as_str).unwrap_or(MANIFEST_TYPE);
-    vec![entry(media_type, Digest::of(document), document.len(), theirs)]
+    Some(vec![entry(media_type, Digest::of(document), document.len(), theirs)])
 }
 
 /// The index of these images, whoever of them was pushed last.
@@ -66,8 +71,21 @@ mod tests {
     use super::*;
 
     #[test]
+    fn an_attestation_goes_with_the_image_that_is_replaced() {
+        let index = br#"{"manifests":[{"digest":"a","platform":{"os":"linux","architecture":"amd64"}},
+            {"digest":"b","annotations":{"vnd.docker.reference.digest":"a"}}]}"#;
+        let kept =
+            |architecture| others(index, None, &platform("linux", architecture)).map(|kept| kept.len());
+        assert_eq!((kept("amd64"), kept("arm64")), (Some(0), Some(2)));
+    }
+
+    #[test]
     fn an_image_for_another_processor_stays_under_the_tag() {
         let ours = platform("linux", "amd64");
+        assert_eq!(others(b"{}", None, &ours), None, "a platform that is not known");
+        let others = |document: &[u8], config: Option<&Value>, ours: &Value| {
+            others(document, config, ours).expect("readable")
+        };
         let theirs = |architecture| platform("linux", architecture);
         let kept = others(b"{}", Some(&theirs("arm64")), &ours);
         assert_eq!(kept, [entry(MANIFEST_TYPE, Digest::of(b"{}"), 2, theirs("arm64"))]);

@@ -1,11 +1,11 @@
 //! Documents about an image, found by whoever has the image: an SBOM, where it comes from.
 
 use cairn_core::digest::Digest;
-use cairn_core::image::{INDEX_TYPE, MANIFEST_TYPE};
+use cairn_core::image::MANIFEST_TYPE;
 use cairn_core::json::Value;
 
 use crate::folder::{Error, Folder, blob_path};
-use crate::registry::{length, manifest_path};
+use crate::registry::{self, length};
 
 /// The config of an artifact that has none.
 const EMPTY: &[u8] = b"{}";
@@ -55,16 +55,13 @@ pub(crate) fn publish(
         ])
         .compact();
         let digest = put(manifest.as_bytes())?;
-        folder.put(&manifest_path(repository, &digest.to_string()), manifest.as_bytes())?;
+        registry::manifest(folder, repository, &digest.to_string(), manifest.as_bytes())?;
+        // Clients ask for the referrers of each referrer, and take a 404 for a missing API.
+        registry::index(folder, &format!("v2/{repository}/referrers/{digest}"), Vec::new())?;
         let mut entry = described(MANIFEST_TYPE, &digest, manifest.len());
         entry.push(("artifactType", (*media_type).into()));
         list.push(Value::object(entry));
     }
-    let index = Value::object([
-        ("schemaVersion", Value::from(2)),
-        ("mediaType", INDEX_TYPE.into()),
-        ("manifests", Value::Array(list)),
-    ]);
-    folder.put(&format!("v2/{repository}/referrers/{}", subject.0), index.compact().as_bytes())?;
-    Ok(())
+    folder.sync()?;
+    registry::index(folder, &format!("v2/{repository}/referrers/{}", subject.0), list)
 }

@@ -1,91 +1,45 @@
-//! Images where a registry's clients ask for them.
+//! Images where a registry's clients ask for them. `path` is `PREFIX/GROUP/NAME`.
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::digest::Digest;
-use cairn_core::image::{CREATED, INDEX_TYPE, Image, MANIFEST_TYPE, MAX_DOCUMENT};
+use cairn_core::image::{CREATED, INDEX_TYPE, MANIFEST_TYPE};
 use cairn_core::json::Value;
-use cairn_core::layout;
-use cairn_core::store::Store;
 use cairn_core::tree::Name;
-use std::path::Path;
 
-use crate::folder::{Error, Folder, blob_path, packed_path};
-use crate::referrer::{self, Referrer};
+use crate::blobs::Stored;
+use crate::folder::{Error, Folder, blob_path};
 
-/// What is to be published of one package.
-#[derive(Debug)]
-pub struct Upload<'a> {
-    pub name: &'a Name,
-    pub manifest: Digest,
-    /// Tags that point to it from now on.
-    pub tags: Vec<String>,
-    /// Signatures as podman and skopeo read them.
-    pub votes: Vec<Vec<u8>>,
-    pub referrers: Vec<Referrer>,
-}
-
-/// An image that the folder holds now.
-#[derive(Debug)]
-pub struct Published {
-    pub name: Name,
-    pub tags: Vec<String>,
-    pub image: Image,
-    manifest_size: i64,
-    /// Bytes of all its blobs, and as they are sent.
-    pub size: u64,
-    pub packed: u64,
-}
-
-/// Puts one image into the folder. `prefix` is the path of the repository on its host, without
-/// slashes around it, or empty.
-pub fn image(folder: &Folder, store: &Store, prefix: &str, upload: &Upload<'_>) -> Result<Published, Error> {
-    let Upload { name, manifest, .. } = upload;
-    let image = layout::image(store, manifest)?;
-    let repository = if prefix.is_empty() { name.to_string() } else { format!("{prefix}/{name}") };
-    let (mut size, mut packed) = (0, 0);
-    let layers = image.layers.iter().map(|layer| layer.digest);
-    for digest in layers.chain([image.config_digest, *manifest]) {
-        size += store.blob_size(&digest).unwrap_or_default();
-        packed += folder.blob(store, &digest)?;
-        attach(folder, &repository, &digest)?;
+/// Makes the blobs of an image those of a repository, with their compressed copies.
+pub fn attach(folder: &Folder, path: &str, stored: &Stored) -> Result<(), Error> {
+    for digest in stored.blobs() {
+        for ending in ["", ".gz"] {
+            folder.link(&(blob_path(&digest) + ending), &format!("v2/{path}/blobs/{digest}{ending}"))?;
+        }
     }
-    let votes = signatures(manifest, &upload.votes);
-    folder.put(&format!("extensions/v2/{repository}/signatures/{manifest}"), votes.as_bytes())?;
-    let document = store.read_blob_small(manifest, MAX_DOCUMENT as u64)?;
-    folder.put(&manifest_path(&repository, &manifest.to_string()), &document)?;
-    referrer::publish(folder, &repository, (manifest, document.len()), &upload.referrers)?;
-    for tag in &upload.tags {
-        folder.put(&manifest_path(&repository, tag), &document)?;
-    }
-    let tags = Value::strings(upload.tags.iter().map(String::as_str));
-    let list = Value::object([("name", Value::from(repository.as_str())), ("tags", tags)]);
-    folder.put(&format!("v2/{repository}/tags/list"), list.compact().as_bytes())?;
-    Ok(Published {
-        name: (*name).clone(),
-        tags: upload.tags.clone(),
-        image,
-        manifest_size: length(document.len()),
-        size,
-        packed,
-    })
+    Ok(())
 }
 
-/// Makes a blob of the folder one of this repository, with its packed copy.
-pub(crate) fn attach(folder: &Folder, repository: &str, digest: &Digest) -> Result<(), Error> {
-    let (from, to) = (blob_path(digest), format!("v2/{repository}/blobs/{digest}"));
-    folder.link(&from, &to)?;
-    let packed = |path: &str| packed_path(Path::new(path)).to_string_lossy().into_owned();
-    folder.link(&packed(&from), &packed(&to))
+/// A web server can tell the media type by the ending. An object store needs the name that clients ask for.
+pub fn manifest(folder: &Folder, path: &str, reference: &str, bytes: &[u8]) -> Result<(), Error> {
+    let file = format!("v2/{path}/manifests/{reference}");
+    folder.put(&format!("{file}.manifest"), bytes)?;
+    folder.link(&format!("{file}.manifest"), &file)
 }
 
-/// The ending tells a server without a memory which media type this is.
-pub(crate) fn manifest_path(repository: &str, reference: &str) -> String {
-    format!("v2/{repository}/manifests/{reference}.manifest")
+pub fn tag(folder: &Folder, path: &str, tag: &str, stored: &Stored) -> Result<(), Error> {
+    manifest(folder, path, tag, &stored.manifest)?;
+    folder.symlink(&format!("../manifests/{}", stored.image.manifest), &format!("v2/{path}/links/{tag}"))
 }
 
-pub(crate) fn length(bytes: usize) -> i64 {
-    i64::try_from(bytes).unwrap_or(i64::MAX)
+pub fn tag_list(folder: &Folder, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
+    let list = Value::object([("name", Value::from(path)), ("tags", Value::strings(tags))]);
+    folder.put(&format!("v2/{path}/tags/list"), list.compact().as_bytes()).map(drop)
+}
+
+/// Replaces the votes for an image; gives whether that changed anything.
+pub fn votes(folder: &Folder, path: &str, image: &Digest, votes: &[Vec<u8>]) -> Result<bool, Error> {
+    folder.put(&format!("extensions/v2/{path}/signatures/{image}"), signatures(image, votes).as_bytes())
 }
 
 /// The answer to "who signed this?": each vote is a binary OpenPGP message.
@@ -101,33 +55,40 @@ fn signatures(manifest: &Digest, votes: &[Vec<u8>]) -> String {
     Value::object([("signatures", Value::Array(entries.collect()))]).compact()
 }
 
-/// What lists all images: written last, when everything that it names is there.
-pub fn index(folder: &Folder, images: &[Published]) -> Result<(), Error> {
-    let entries = images.iter().flat_map(|published| {
-        published.tags.iter().map(|tag| {
-            let config = &published.image.config;
-            let annotations = [
-                ("org.opencontainers.image.created", Value::from(CREATED)),
-                ("org.opencontainers.image.ref.name", format!("{}:{tag}", published.name).into()),
-            ];
-            let platform =
-                [("architecture", config.architecture.as_str().into()), ("os", config.os.as_str().into())];
-            Value::object([
-                ("mediaType", Value::from(MANIFEST_TYPE)),
-                ("digest", published.image.manifest.to_string().into()),
-                ("size", published.manifest_size.into()),
-                ("annotations", Value::object(annotations)),
-                ("platform", Value::object::<&str>(platform)),
-            ])
-        })
-    });
-    let list = Value::object([
+pub(crate) fn length(bytes: usize) -> i64 {
+    i64::try_from(bytes).unwrap_or(i64::MAX)
+}
+
+/// What `index.json` says of one tag.
+pub fn index_entry(name: &Name, tag: &str, stored: &Stored) -> Value {
+    let config = &stored.image.config;
+    let annotations = [
+        ("org.opencontainers.image.created", Value::from(CREATED)),
+        ("org.opencontainers.image.ref.name", format!("{name}:{tag}").into()),
+    ];
+    Value::object([
+        ("mediaType", Value::from(MANIFEST_TYPE)),
+        ("digest", stored.image.manifest.to_string().into()),
+        ("size", length(stored.manifest.len()).into()),
+        ("annotations", Value::object(annotations)),
+        ("platform", crate::platforms::platform(&config.os, &config.architecture)),
+    ])
+}
+
+/// Writes an OCI index.
+pub fn index(folder: &Folder, file: &str, entries: Vec<Value>) -> Result<(), Error> {
+    let index = Value::object([
         ("schemaVersion", Value::from(2)),
         ("mediaType", INDEX_TYPE.into()),
-        ("manifests", Value::Array(entries.collect())),
+        ("manifests", Value::Array(entries)),
     ]);
+    folder.put(file, index.compact().as_bytes()).map(drop)
+}
+
+/// The files that make the folder a layout and a registry.
+pub fn top(folder: &Folder, entries: Vec<Value>) -> Result<(), Error> {
     folder.put("oci-layout", br#"{"imageLayoutVersion":"1.0.0"}"#)?;
     folder.put("v2/index.json", b"{}")?;
-    folder.put("index.json", list.compact().as_bytes())?;
-    Ok(())
+    index(folder, "v2/no-referrers.json", Vec::new())?;
+    index(folder, "index.json", entries)
 }

@@ -4,7 +4,7 @@ use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::tree::Name;
 use cairn_publish::Folder;
-use cairn_publish::catalogue::{self, Entry, Rebuilt, Site, Source};
+use cairn_publish::catalogue::{self, Entry, Site, Source};
 use cairn_publish::contents::File;
 use std::collections::BTreeSet;
 use std::fs;
@@ -25,14 +25,7 @@ fn entry(text: &str, needs: &[&str]) -> Entry {
         size: 20_738_560,
         packed: 6_178_782,
         needs: needs.iter().map(|need| name(need)).collect(),
-        rebuilt: vec![Rebuilt {
-            person: "ada".to_owned(),
-            organisation: "Analytical".to_owned(),
-            machine: "AMD EPYC, Debian 13, cairn 0.1".to_owned(),
-            day: "2026-12-18".to_owned(),
-        }],
-        objections: Vec::new(),
-        refused: Some("1 of 2 reproducers".to_owned()),
+        verdict: std::rc::Rc::default(),
         opaque: vec!["the seed, 167 bytes".to_owned()],
         fixes: vec!["CVE-2025-1.patch".to_owned()],
         sources: vec![Source {
@@ -62,13 +55,14 @@ fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
     let entries = [entry("core/zlib", &["bootstrap/stage3"]), entry("pallet/python", &["core/zlib"])];
     for entry in &entries {
         let file = File { path: "usr/bin/<i>a".to_owned(), size: 10, mode: 0o755, link: None };
-        catalogue::files(&folder, &entry.name, &[file]).expect("written");
+        catalogue::files(&folder, &Site::default(), &entry.name, &[file]).expect("written");
     }
     folder.put(&format!("sources/{}", Digest::of(b"a").hex()), b"a").expect("written");
     catalogue::write(&folder, &Site::default(), &entries).expect("written");
     let mut seen = BTreeSet::new();
     for page in pages(dir.path()).into_iter().filter(|path| path.extension().is_some_and(|e| e == "html")) {
         let text = fs::read_to_string(&page).expect("a page");
+        assert!(!text.contains("verdict good"), "{}: the default verdict is good", page.display());
         assert!(
             !text.contains("<b>text") && !text.contains("<i>"),
             "{}: a package wrote a tag",

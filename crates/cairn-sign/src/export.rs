@@ -25,16 +25,32 @@ mod stale;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::layout;
 use cairn_core::report::Report;
+use cairn_core::tree::Name;
 use cairn_trust::folder::Trust;
+use cairn_trust::gate::Gate;
 use cairn_trust::judge::Judge;
 use cairn_trust::people::{Key, KeyKind, Person, Role};
 use cairn_trust::subject::Subject;
+use cairn_trust::verdict::Verdict;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
 
 /// More sets than a client should be asked to check for one image.
 const MAX_SETS: usize = 1000;
+
+/// So many refused packages are named one by one.
+const MAX_NOTES: usize = 10;
+
+/// An image that a registry may hold votes for, current or not.
+struct Version {
+    name: Name,
+    tag: String,
+    image: Digest,
+    verdict: Rc<Verdict>,
+}
 
 /// What is exported, and where to.
 pub struct Export<'a> {
@@ -42,8 +58,10 @@ pub struct Export<'a> {
     trust: &'a Trust,
     judge: &'a Judge,
     now: i64,
-    /// Packages with a recorded image, and why cairn refuses it.
-    subjects: Vec<(Subject, Option<String>)>,
+    /// Packages with a recorded image, and the verdict on it.
+    subjects: Vec<(&'a Subject, Rc<Verdict>)>,
+    gate: &'a Gate,
+    versions: Vec<Version>,
     /// Absolute: clients are told paths below it.
     dir: PathBuf,
     /// Registries that have the images under another name.
@@ -52,25 +70,42 @@ pub struct Export<'a> {
 }
 
 /// Writes the files of all clients into `dir`.
-pub fn run(
-    judge: &Judge,
-    all: &[Subject],
-    dir: &Path,
-    mirrors: &[String],
-    output: &dyn Report,
-) -> Result<()> {
+pub fn run(gate: &Gate, dir: &Path, mirrors: &[String], output: &dyn Report) -> Result<()> {
+    let judge = gate.judge()?;
     fs::create_dir_all(dir).map_err(doing(format!("make {}", dir.display())))?;
     let dir = dir.canonicalize().map_err(doing(format!("open {}", dir.display())))?;
     let mut subjects = Vec::new();
-    for subject in all.iter().filter(|s| s.image.is_some()).cloned() {
-        let refused = judge.subject(&subject).err().map(|failure| failure.causes.join("; "));
-        if let Some(why) = &refused {
-            output.note(&format!("{}: nobody will accept it: {why}", subject.name));
+    for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
+        subjects.push((subject, gate.verdict(&subject.name)));
+    }
+    let refused: Vec<_> = subjects.iter().filter(|(_, verdict)| !verdict.is_trusted()).collect();
+    for (subject, verdict) in refused.iter().take(MAX_NOTES) {
+        output.note(&format!("{}: nobody will accept it: {}", subject.name, verdict.summary()));
+    }
+    if refused.len() > MAX_NOTES {
+        output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
+    }
+    let mut versions = Vec::new();
+    for (name, version, image) in gate.known_images()? {
+        let verdict = gate.verdict_on(&name, image);
+        if verdict.status().is_rejected() {
+            output.note(&format!("{name}@{image}: rejected as {}", verdict.status().name()));
         }
-        subjects.push((subject, refused));
+        versions.push(Version { name, tag: layout::tag(&version), image, verdict });
     }
     let trust = &judge.trust;
-    let export = Export { root: &judge.tree, trust, judge, now: judge.now, subjects, dir, mirrors, output };
+    let export = Export {
+        root: &judge.tree,
+        trust,
+        judge,
+        now: judge.now,
+        gate,
+        versions,
+        subjects,
+        dir,
+        mirrors,
+        output,
+    };
     stale::remove(&export.dir)?;
     let signatures = containers::write(&export)?;
     ssh::write(&export)?;

@@ -11,4 +11,3 @@ pub mod policy;
 pub mod session;
 mod signature_file;
 pub mod signer;
-pub mod vouched;

@@ -9,10 +9,13 @@ use crate::signer::Signer;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
 use cairn_core::store::Store;
+use cairn_core::tree::Name;
 use cairn_trust::folder::{self, Trust};
+use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Opinion, Statement};
 use cairn_trust::subject::Subject;
+use std::collections::BTreeSet;
 use std::path::Path;
 
 /// One person at one sitting. What is signed stands in `vote`, `settle` and `snapshot`.
@@ -24,8 +27,9 @@ pub struct Session<'a> {
     pub output: &'a dyn Report,
     /// Told the kind of each statement that was signed.
     pub signed: &'a dyn Fn(&Subject, &str),
-    /// Every package of the tree.
-    pub subjects: &'a [Subject],
+    pub gate: &'a Gate,
+    /// Inputs that a vote may rest on, as far as they were checked.
+    pub sound_inputs: BTreeSet<Name>,
     pub now: i64,
     /// Votes are signed for in-toto, too.
     pub in_toto: bool,

@@ -48,10 +48,8 @@ fn judge(line: &str) -> Result<Vec<String>> {
     let known = remembered(root)?.map(|(version, digest)| KnownRoot { version, digest });
     let seen = remembered(seen)?.map(|(number, digest)| Seen { number, digest });
     let judge = Judge::open(Path::new(tree), known, seen, now)?;
-    Ok(judge.judge(question).err().map_or(Vec::new(), |refused| {
-        let ignored = refused.ignored.iter().map(|(file, why)| format!("{file}: {why}"));
-        refused.reasons.iter().cloned().chain(ignored).collect()
-    }))
+    let verdict = judge.judge(&question);
+    Ok(if verdict.is_trusted() { Vec::new() } else { [verdict.reasons, verdict.ignored].concat() })
 }
 
 fn remembered(text: &str) -> Result<Option<(i64, Digest)>> {

@@ -373,7 +373,7 @@ pub fn signature_names(folder: &Path) -> Result<Vec<String>> {
 }
 
 /// Names in a folder, sorted; a folder that is not there is empty.
-fn names(folder: &Path) -> Result<Vec<String>> {
+pub(crate) fn names(folder: &Path) -> Result<Vec<String>> {
     let failed = |source| FolderError::Io { path: folder.to_owned(), source };
     let listing = match fs::read_dir(folder) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
@@ -390,7 +390,7 @@ fn names(folder: &Path) -> Result<Vec<String>> {
 
 /// A regular file of at most `limit` bytes, opened once: nobody can swap it between a
 /// check and the reading. Symbolic links are not followed out of the tree.
-fn read(path: &Path, limit: usize) -> Result<Vec<u8>> {
+pub(crate) fn read(path: &Path, limit: usize) -> Result<Vec<u8>> {
     let failed = |source| FolderError::Io { path: path.to_owned(), source };
     // A link at the end of the path is an error; a pipe must not make the opening wait.
     let flags = OFlags::RDONLY | OFlags::CLOEXEC | OFlags::NOFOLLOW | OFlags::NONBLOCK;

@@ -36,7 +36,7 @@ pub fn newest(trust: &Trust, tree: &Path, seen: Option<Seen>, now: i64) -> Resul
     let nobody = Unaccepted::TooFew { whose: "maintainers", have: 0, need: rule.0 };
     let mut refused = Stale::Unaccepted { number, source: nobody };
     let mut accepted = Vec::new();
-    for (digest, (snapshot, signers)) in candidates(trust, tree, number, now)? {
+    for (digest, (snapshot, signers)) in candidates(trust, tree, number, Some(now))? {
         match roots::accept_snapshot(&snapshot, digest, seen, signers.len(), rule, now) {
             Ok(()) => accepted.push((snapshot, Seen { number, digest })),
             Err(source) => refused = Stale::Unaccepted { number, source },
@@ -55,7 +55,7 @@ pub fn former(trust: &Trust, tree: &Path, now: i64) -> Result<Vec<Snapshot>, Sta
     let mut all = Vec::new();
     for number in folder::numbered(&tree.join("snapshots"))?.into_iter().rev() {
         let mut accepted = false;
-        for (snapshot, signers) in candidates(trust, tree, number, now)?.into_values() {
+        for (snapshot, signers) in candidates(trust, tree, number, Some(now))?.into_values() {
             accepted |= signers.len() >= trust.policy.snapshot.threshold as usize;
             all.push(snapshot);
         }
@@ -66,16 +66,19 @@ pub fn former(trust: &Trust, tree: &Path, now: i64) -> Result<Vec<Snapshot>, Sta
     Ok(all)
 }
 
-/// Each distinct snapshot of that number, with the maintainers who signed it.
-fn candidates(
+/// Each distinct snapshot of that number, with the maintainers who signed it. Their keys must
+/// count at the time `at`, or else when the snapshot was made.
+pub(crate) fn candidates(
     trust: &Trust,
     tree: &Path,
     number: i64,
-    now: i64,
+    at: Option<i64>,
 ) -> Result<BTreeMap<Digest, (Snapshot, BTreeSet<String>)>, Stale> {
     let mut all = BTreeMap::new();
     for signed in trust.snapshot(tree, number)?.signed {
-        let Some((snapshot, person)) = signer(trust, &signed, number, now) else { continue };
+        let Statement::Snapshot(said) = &signed.statement else { continue };
+        let at = at.unwrap_or(said.created);
+        let Some((snapshot, person)) = signer(trust, &signed, number, at) else { continue };
         let digest = Digest::of(&signed.statement.to_bytes());
         let (_, signers) = all.entry(digest).or_insert_with(|| (snapshot.clone(), BTreeSet::new()));
         signers.insert(person.to_owned());

@@ -1,17 +1,16 @@
-//! The one door: may this image be used?
-//!
-//! People, votes, diversity, disagreements ([`crate::quorum`]) and the newest snapshot
-//! ([`crate::freshness`]) together. `cairn verify` shows the answer, `cairn build
-//! --from-layout` acts on it, `cairn policy export` tells it to other people's tools.
+//! One image on its own: its signatures ([`crate::quorum`]) and the newest snapshot
+//! ([`crate::freshness`]). [`crate::gate`] adds the images below it.
 
 use crate::folder::{FolderError, Found, KnownRoot, Trust};
 use crate::freshness::{self, Stale};
-use crate::quorum::{self, Question, Tally, Verified};
-use crate::roots::Seen;
-use crate::statement::{Entry, Snapshot};
-use crate::subject::Subject;
-use crate::trust_state::{StateFile, TrustState};
-use cairn_core::failure::{Failure, Kind};
+use crate::history::{self, History};
+use crate::people::KeyKind;
+use crate::policy::Policy;
+use crate::quorum::{self, Question, Reason, Rules, Signed, Tally, Vote};
+use crate::roots::{self, Seen, Unaccepted};
+use crate::statement::{Entry, Named, Snapshot, Statement};
+use crate::verdict::{Status, Verdict};
+use std::cell::OnceCell;
 use std::path::{Path, PathBuf};
 
 /// The trusted files and the newest snapshot, read once.
@@ -25,15 +24,10 @@ pub struct Judge {
     pub tree: PathBuf,
     /// Seconds since 1970.
     pub now: i64,
-}
-
-/// Why an image must not be used.
-#[derive(Debug, Default)]
-pub struct Refused {
-    /// What is missing or in the way. Never empty.
-    pub reasons: Vec<String>,
-    /// Signature files that do not count: the file, and why.
-    pub ignored: Vec<(String, String)>,
+    seen: Option<Seen>,
+    /// Objections that stand even if their files are gone.
+    named: Vec<Named>,
+    history: OnceCell<Result<History, Stale>>,
 }
 
 impl Judge {
@@ -47,19 +41,16 @@ impl Judge {
     ) -> Result<Judge, FolderError> {
         let trust = Trust::load(tree, root, now)?;
         let fresh = freshness::newest(&trust, tree, seen, now);
-        Ok(Judge { trust, fresh, tree: tree.to_owned(), now })
-    }
-
-    /// As [`Judge::open`], with what `state` remembers; what was accepted is remembered in turn.
-    pub fn open_with(tree: &Path, state: &StateFile, now: i64) -> Result<Judge, Failure> {
-        let known = state.read()?;
-        let judge = Judge::open(tree, known.root, known.snapshot, now).map_err(|e| Failure::from(&e))?;
-        let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
-        let accepted = TrustState { root: Some(judge.trust.known), snapshot };
-        if accepted != known {
-            state.keep(accepted)?;
-        }
-        Ok(judge)
+        let named = match &fresh {
+            Ok((snapshot, _)) => snapshot.objections.clone(),
+            // Snapshots that cannot be read refuse every image in `check_freshness`.
+            Err(_) => freshness::former(&trust, tree, now)
+                .into_iter()
+                .flatten()
+                .flat_map(|s| s.objections)
+                .collect(),
+        };
+        Ok(Judge { trust, fresh, tree: tree.to_owned(), now, seen, named, history: OnceCell::new() })
     }
 
     /// The newest snapshot, or why there is none.
@@ -67,38 +58,71 @@ impl Judge {
         self.fresh.as_ref().map(|(snapshot, _)| snapshot)
     }
 
-    /// Whether the subject's image may be used; a failure holds every reason.
-    pub fn subject(&self, subject: &Subject) -> Result<Verified, Failure> {
-        let failure = Failure::new(Kind::Untrusted, subject.name.to_string());
-        let Some(image) = subject.image else {
-            return Err(failure.cause("digests/ records no image for it"));
-        };
-        self.judge(subject.question(image, self.now)).map_err(|refused| {
-            let ignored = refused.ignored.iter().map(|(file, why)| format!("{file}: {why}"));
-            refused.reasons.iter().cloned().chain(ignored).fold(failure, Failure::cause)
-        })
+    pub(crate) fn history(&self) -> Result<&History, &Stale> {
+        self.history.get_or_init(|| History::read(&self.trust, &self.tree)).as_ref()
     }
 
-    /// Answers the question. The objections that the snapshot names are added to it.
-    pub fn judge(&self, question: Question) -> Result<Verified, Refused> {
-        let snapshot = self.fresh.as_ref().map(|(snapshot, _)| snapshot);
-        let named = snapshot.map(|s| s.objections.clone()).unwrap_or_default();
-        let question = Question { named, ..question };
+    /// Answers the question for an image that the newest snapshot must list.
+    pub fn judge(&self, question: &Question) -> Verdict {
+        let mut verdict = self.count(question, &self.trust.policy);
+        self.check_freshness(&mut verdict);
+        if let Ok(snapshot) = self.snapshot()
+            && history::listed(snapshot, &question.name, &question.platform) != Some(&entry(question))
+        {
+            verdict
+                .lower(Status::Unvouched, format!("snapshot {} does not list this image", snapshot.number));
+        }
+        verdict
+    }
+
+    /// The same for an older version. Nobody renews its votes, so their age does not count.
+    pub(crate) fn judge_older(&self, question: &Question) -> Verdict {
+        let mut policy = self.trust.policy.clone();
+        policy.maximum_age.signature_days = u32::MAX;
+        let mut verdict = self.count(question, &policy);
+        self.check_freshness(&mut verdict);
+        verdict
+    }
+
+    fn count(&self, question: &Question, policy: &Policy) -> Verdict {
+        let question = Question { named: self.named.clone(), ..question.clone() };
         let found = match self.trust.signatures(&self.tree, &question.name, &question.definition) {
             Ok(found) => found,
-            Err(error) => return Err(Refused { reasons: vec![error.to_string()], ..Refused::default() }),
+            Err(error) => return Verdict::new(Status::Refused, [error.to_string()]),
         };
-        let not_listed = match snapshot {
-            Err(stale) => Some(stale.to_string()),
-            Ok(snapshot) if snapshot.entries.contains(&entry(&question)) => None,
-            Ok(snapshot) => Some(format!("snapshot {} does not list this image", snapshot.number)),
-        };
-        match (quorum::decide(&question, &found.signed, self.trust.rules()), not_listed) {
-            (Ok(verified), None) => Ok(verified),
-            (Ok(verified), Some(why)) => Err(refused(vec![why], verified.tally(), &found)),
-            (Err(refusal), why) => {
-                let reasons = refusal.reasons.iter().map(ToString::to_string).chain(why);
-                Err(refused(reasons.collect(), &refusal.tally, &found))
+        let rules = Rules { policy, ..self.trust.rules() };
+        let (status, reasons, tally) = decide(&question, &found.signed, rules);
+        let mut verdict = Verdict::new(status, reasons.iter().map(Reason::to_string));
+        verdict.ignored.extend(tally.ignored.iter().map(|(file, why)| format!("{file}: {why}")));
+        verdict.ignored.extend(found.bad.iter().map(|(file, why)| format!("{file}: {why}")));
+        verdict.tally = tally;
+        verdict.votes = openpgp_votes(&question, &found, rules);
+        verdict
+    }
+
+    fn check_freshness(&self, verdict: &mut Verdict) {
+        match &self.fresh {
+            Ok(_) => {}
+            Err(missing @ (Stale::None | Stale::Unaccepted { source: Unaccepted::TooFew { .. }, .. })) => {
+                verdict.lower(Status::Unvouched, missing);
+                if let Err(why) = self.check_last_complete() {
+                    verdict.lower(Status::Refused, why);
+                }
+            }
+            Err(stale) => verdict.lower(Status::Refused, stale),
+        }
+    }
+
+    /// A missing or half-signed snapshot must not hide an expired one, or a rollback.
+    fn check_last_complete(&self) -> Result<(), String> {
+        match (self.history().map_err(Stale::to_string)?.newest(), self.seen) {
+            (None, None) => Ok(()),
+            (None, Some(seen)) => Err(format!("snapshot {} was seen here before, and is gone", seen.number)),
+            (Some((snapshot, this)), seen) => {
+                // Its signers have been counted already.
+                let rule = (0, self.trust.policy.maximum_age.snapshot_days);
+                roots::accept_snapshot(snapshot, this.digest, seen, 0, rule, self.now)
+                    .map_err(|why| format!("snapshot {}: {why}", this.number))
             }
         }
     }
@@ -115,8 +139,27 @@ pub fn entry(question: &Question) -> Entry {
     }
 }
 
-fn refused(reasons: Vec<String>, tally: &Tally, found: &Found) -> Refused {
-    let ignored = tally.ignored.iter().map(|(file, why)| (file.clone(), why.to_string()));
-    let bad = found.bad.iter().map(|(file, why)| (file.clone(), why.to_string()));
-    Refused { reasons, ignored: ignored.chain(bad).collect() }
+fn decide(question: &Question, signed: &[Signed], rules: Rules<'_>) -> (Status, Vec<Reason>, Tally) {
+    match quorum::decide(question, signed, rules) {
+        Ok(verified) => (Status::Trusted, Vec::new(), verified.tally().clone()),
+        Err(refusal) => {
+            let disputed = refusal.reasons.iter().any(|reason| matches!(reason, Reason::Disagreement(_)));
+            (if disputed { Status::Disputed } else { Status::Unvouched }, refusal.reasons, *refusal.tally)
+        }
+    }
+}
+
+/// The files of the votes that count if only OpenPGP keys do.
+fn openpgp_votes(question: &Question, found: &Found, rules: Rules<'_>) -> Vec<Vec<u8>> {
+    let is_openpgp = |signed: &&Signed| {
+        rules.people.owner(&signed.fingerprint).is_some_and(|(_, key)| key.kind == KeyKind::Openpgp)
+    };
+    let signed: Vec<Signed> = found.signed.iter().filter(is_openpgp).cloned().collect();
+    let (_, _, tally) = decide(question, &signed, rules);
+    let file = |vote: Vote| {
+        let said = Statement::Reproduction(vote.said);
+        let one = signed.iter().find(|one| one.fingerprint == vote.fingerprint && one.statement == said)?;
+        found.files.get(&one.source).cloned()
+    };
+    tally.votes.into_iter().filter_map(file).collect()
 }

@@ -9,17 +9,19 @@
 //! (image, definition) ─────────────────────────────> quorum ──> Verified or Refusal
 //! ```
 //!
-//! [`judge::Judge`] asks all of it, and the newest snapshot.
-//!
-//! [`quorum::decide`] is pure: no file, no clock, no network. A [`quorum::Verified`] can
-//! be made only there, and what uses an image asks for one. Everything else in this
-//! crate brings it its input, and refuses what two readers could understand in two ways.
+//! [`quorum::decide`] is pure: no file, no clock, no network. [`judge::Judge`] adds the newest
+//! snapshot, and [`gate::Gate`] every image below. Whatever takes or hands out an image needs a
+//! [`gate::Permit`], which only the gate makes. Everything else in this crate reads their input,
+//! and refuses what two readers could understand in two ways.
 #![forbid(unsafe_code)]
 
 pub mod date;
 pub mod envelope;
 pub mod folder;
 pub mod freshness;
+pub mod gate;
+mod history;
+pub mod inputs;
 pub mod judge;
 pub mod near_miss;
 pub mod people;
@@ -30,3 +32,4 @@ pub mod statement;
 pub mod subject;
 mod toml;
 pub mod trust_state;
+pub mod verdict;

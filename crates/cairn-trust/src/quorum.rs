@@ -31,7 +31,7 @@ pub use objections::{Objection, Said};
 use crate::date::DAY;
 use crate::people::People;
 use crate::policy::Policy;
-use crate::statement::{Named, Reproduction, Statement};
+use crate::statement::{Entry, Named, Reproduction, Statement};
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;
@@ -70,6 +70,22 @@ pub struct Question {
     /// The objections that the newest snapshot names, whatever they are about. One whose file
     /// is gone goes on.
     pub named: Vec<Named>,
+}
+
+impl Question {
+    /// Is this entry of a snapshot right?
+    pub fn about(entry: &Entry, now: i64) -> Option<Question> {
+        let Entry { name, version, definition, platform, image } = entry.clone();
+        Some(Question {
+            name: name.parse().ok()?,
+            version,
+            definition,
+            image,
+            platform,
+            now,
+            named: Vec::new(),
+        })
+    }
 }
 
 /// The trusted input.
@@ -195,9 +211,4 @@ pub fn open(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Obj
 /// the roots settled for another. Pure.
 pub fn disputed(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Option<String> {
     count::all(question, signed, rules).objections.against(question.image, rules)
-}
-
-/// The part of a reference after the colon: an empty version is `latest`.
-pub fn tag(version: &str) -> &str {
-    if version.is_empty() { "latest" } else { version }
 }

@@ -80,10 +80,12 @@ pub fn chosen(all: &[Subject], names: &[Name]) -> Result<Vec<Subject>> {
 }
 
 /// Re-hashes the image if it is here; gives whether it is.
-pub fn rehash(store: &Store, subject: &Subject) -> Result<bool> {
-    let Some(manifest) = subject.image.filter(|d| store.has_blob(d)) else { return Ok(false) };
+pub fn rehash(store: &Store, manifest: Digest) -> Result<bool> {
+    if !store.has_blob(&manifest) {
+        return Ok(false);
+    }
     let damaged = |e: &dyn std::error::Error| {
-        Failure::new(Kind::Untrusted, subject.name.to_string())
+        Failure::new(Kind::Untrusted, manifest.to_string())
             .cause("its bytes in the store are not right")
             .because(e)
     };

@@ -4,8 +4,9 @@
 mod support;
 
 use cairn_core::digest::Digest;
+use cairn_core::layout::tag;
 use cairn_trust::people::{People, Person};
-use cairn_trust::quorum::{Ignored, Objection, Rules, Signed, decide, objections, tag};
+use cairn_trust::quorum::{Ignored, Objection, Rules, Signed, decide, objections};
 use cairn_trust::statement::{Host, Opinion, Reproducer, Reproduction, Statement};
 use support::*;
 
@@ -236,7 +237,7 @@ fn an_opinion_on_something_else_does_not_count() {
 
 #[test]
 fn an_image_without_a_version_is_tagged_latest() {
-    assert_eq!((tag(""), tag("1.3")), ("latest", "1.3"));
+    assert_eq!([tag(""), tag("1.3")], ["latest", "1.3"]);
 }
 
 #[test]

@@ -9,7 +9,7 @@ mod events;
 mod live;
 mod plain;
 
-pub use cairn_core::text::{count, visible};
+pub use cairn_core::text::{count, redact, visible};
 pub use estimate::{Prospect, Tasks};
 pub use events::{members, milliseconds};
 
@@ -70,8 +70,13 @@ impl Output {
     /// A remark that is no result: standard error, unless quiet or JSON.
     pub fn note(&self, text: &str) {
         if !self.quiet && !self.json && !text.is_empty() {
-            eprintln!("{}", visible(text));
+            eprintln!("{}", visible(redact(text)));
         }
+    }
+
+    /// What the user must not miss: standard error, even if quiet or JSON.
+    pub fn warn(&self, text: &str) {
+        eprintln!("Warning: {}", visible(redact(text)));
     }
 }
 
@@ -86,6 +91,11 @@ impl View {
 
 impl Progress for View {
     fn event(&self, event: &Event) {
+        let mut event = event.clone();
+        if let Event::Fetch { location, .. } = &mut event {
+            *location = redact(location);
+        }
+        let event = &event;
         match self {
             View::Json => events::print(event),
             View::Nothing => {}
@@ -97,7 +107,7 @@ impl Progress for View {
 
 /// Prints one result as JSON.
 pub fn print_json(value: &Value) {
-    println!("{}", value.visible());
+    println!("{}", redact(&value.visible()));
 }
 
 /// `75.2` as `1 m 15 s`, `3.14` as `3.1 s`.

@@ -195,6 +195,12 @@ impl Farm {
     }
 }
 
+/// Whether a token would travel to this address without TLS.
+pub fn exposes_token(address: &str) -> bool {
+    let has_token = std::env::var_os("CAIRN_REMOTE_TOKEN").is_some_and(|token| !token.is_empty());
+    has_token && (address.starts_with("grpc://") || address.starts_with("http://"))
+}
+
 fn operation_key(definition: &Digest) -> Digest {
     let mut key = Key::new("remote operation");
     key.bytes(definition.as_bytes());
@@ -242,6 +248,10 @@ impl Inputs {
             fs::write(&path, text).map_err(|e| format!("{}: {e}", path.display())).map(|()| path)
         };
         inputs.text(worker::REST, &write("rest", &Value::Array(rest).compact())?, false)?;
+        if order.no_cache {
+            // A new input makes a new action, for which no server has a result.
+            inputs.text("nonce", &write("nonce", &format!("{:?}", std::time::SystemTime::now()))?, false)?;
+        }
         let mut records = String::new();
         for (name, built) in order.needs {
             let stub = format!("{}/{name}/Containerfile", worker::PACKAGES);

@@ -9,6 +9,7 @@ use cairn_core::plan::{DEBIAN_MIRROR, Registry, SourceUrl};
 use cairn_core::store::{Lock, Store};
 use cairn_core::tree::{Name, Package, read_text};
 use cairn_fetch::fetch::{Fetcher, Mirrors};
+use rustix::fs::{FlockOperation, flock};
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io;
@@ -72,8 +73,9 @@ impl StoreSources {
     ) -> std::result::Result<(), SourceError> {
         let into = folder.join(checksum.hex());
         let here = |e: io::Error| Self::fail(format!("{}: {e}", into.display()), false);
-        let lock = self.store.lock(&format!("source-{}", checksum.hex()), Lock::Exclusive);
-        let _lock = lock.map_err(|e| Self::fail(e.to_string(), false))?;
+        // The folder is locked, not the store: several stores may fill one folder.
+        let lock = File::open(folder).map_err(here)?;
+        flock(&lock, FlockOperation::LockExclusive).map_err(|errno| here(errno.into()))?;
         if File::open(&into)
             .is_ok_and(|file| digest::copy(file, io::sink()).is_ok_and(|(got, _)| got == *checksum))
         {

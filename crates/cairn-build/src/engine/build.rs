@@ -48,8 +48,7 @@ impl Package<'_> {
             built.record.cpu_milliseconds =
                 StepTime::cpu_sum(&steps).map(|seconds| (seconds * 1000.0) as i64);
         }
-        let store = &self.engine.store;
-        store.put_step(&BuildRecord::key(&self.definition), &built.record.encode())?;
+        built.record.save(&self.engine.store)?;
         Ok(built)
     }
 
@@ -63,6 +62,7 @@ impl Package<'_> {
             definition: self.definition,
             package: self.source,
             needs: &self.needs,
+            no_cache: self.engine.options.no_cache,
             sources: self.engine.sources.as_ref(),
         };
         let image = workers.build(&order);
@@ -70,11 +70,11 @@ impl Package<'_> {
         let Some(image) = image else { return Ok(None) };
         let record = BuildRecord {
             engine: "remote".to_owned(),
-            origin: Origin::Imported,
+            origin: Origin::Remote,
             host: Vec::new(),
             ..self.record(&image.config, image.manifest, image.config_digest, &image.layers, started)
         };
-        self.engine.store.put_step(&BuildRecord::key(&self.definition), &record.encode())?;
+        record.save(&self.engine.store)?;
         let seconds = started.elapsed().as_secs_f64();
         Ok(Some(Built { cached: false, seconds, steps: seconds, record }))
     }
@@ -134,7 +134,7 @@ impl Package<'_> {
             layers: layers.iter().map(|layer| layer.digest).collect(),
             platform: format!("{}/{}", config.os, config.architecture),
             engine: self.engine.name().to_owned(),
-            origin: Origin::Built,
+            origin: self.local_origin(),
             finished: now.as_secs() as i64,
             milliseconds: started.elapsed().as_millis() as i64,
             cpu_milliseconds: None,

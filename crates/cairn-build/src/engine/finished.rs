@@ -1,11 +1,12 @@
 //! What is finished: looked up, never built.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use cairn_core::digest::Digest;
 use cairn_core::graph::{self, Node};
 use cairn_core::plan::ImageRef;
+use cairn_core::store::Store;
 use cairn_core::tree::Name;
 
 use super::pulled::{self, Alone};
@@ -13,7 +14,7 @@ use super::schedule::Task;
 use super::{Built, Engine, estimate_key, order};
 use crate::chain::Trees;
 use crate::error::Error;
-use crate::record::BuildRecord;
+use crate::record::{BuildRecord, Origin};
 
 impl Engine {
     /// The last build of the package as it is now, if there is one.
@@ -89,6 +90,7 @@ impl Engine {
         for node in order {
             let source = &self.tree.packages[&node.name];
             roots.extend(source.needs.sources.keys());
+            roots.extend(source.needs.sources.keys().map(crate::sources::scan_key));
             roots.extend(source.needs.images.keys().filter_map(|image| match image {
                 ImageRef::Digest { digest, .. } => Some(digest),
                 ImageRef::Package(_) => None,
@@ -106,7 +108,8 @@ impl Engine {
                 }
             }
             if let Some(built) = built {
-                roots.push(BuildRecord::key(&built.record.definition));
+                let origins = [Origin::Built, Origin::Pulled, Origin::Remote];
+                roots.extend(origins.map(|origin| origin.key(&built.record.definition)));
                 roots.push(super::reproduced::reproduced_key(&built.record));
                 roots.extend(built.record.layers.iter().map(Trees::layer_key));
                 finished.insert(node.name, Arc::new(built));
@@ -114,4 +117,18 @@ impl Engine {
         }
         Ok(roots)
     }
+}
+
+/// For `gc` when some definitions cannot be read: every image of a package that is not among `readable`.
+pub fn roots_except(store: &Store, readable: &[Name]) -> Result<Vec<Digest>, Error> {
+    let records = store.records()?;
+    let is_kept =
+        |value: &[u8]| BuildRecord::decode(value).is_some_and(|record| !readable.contains(&record.name));
+    let kept: BTreeSet<Digest> =
+        records.iter().filter(|(_, value)| is_kept(value)).map(|(key, _)| *key).collect();
+    // A pulled image is found through a record that holds the key of its own.
+    let leads_there =
+        |value: &[u8]| String::from_utf8_lossy(value).parse::<Digest>().is_ok_and(|key| kept.contains(&key));
+    let pointers = records.iter().filter(|(_, value)| leads_there(value)).map(|(key, _)| *key);
+    Ok(pointers.chain(kept.iter().copied()).chain([pulled::any()]).collect())
 }

@@ -40,10 +40,32 @@ impl Engine {
         let record = self.store.get_step(key)?.and_then(|bytes| BuildRecord::decode(&bytes));
         Ok(record.filter(|record| {
             let mut blobs = [record.image, record.config].into_iter().chain(record.layers.clone());
-            // Another engine's build is another witness; what was imported is nobody's here.
-            let counts = record.engine == self.name() || record.origin == Origin::Imported;
-            counts && blobs.all(|blob| self.store.has_blob(&blob))
+            self.counts(record) && blobs.all(|blob| self.store.has_blob(&blob))
         }))
+    }
+
+    /// Whether a build may take this record instead of building.
+    fn counts(&self, record: &BuildRecord) -> bool {
+        match record.origin {
+            // Another engine's build is another witness.
+            Origin::Built | Origin::ReplacedInput => record.engine == self.name(),
+            Origin::Imported => true,
+            _ if self.must_build(&record.name) => false,
+            Origin::Remote if !self.options.update && self.recorded(&record.name).is_none() => true,
+            Origin::Remote | Origin::Pulled | Origin::Unvouched => {
+                self.recorded(&record.name) == Some(record.image)
+            }
+        }
+    }
+
+    /// Whether no finished image from elsewhere may stand for this package.
+    pub fn must_build(&self, name: &Name) -> bool {
+        self.replaced.contains(name) || self.options.update && self.targets.contains(name)
+    }
+
+    /// The image that `digests/` has for a package.
+    pub(super) fn recorded(&self, name: &Name) -> Option<Digest> {
+        self.digests.lock().expect("no panic while it is held").get(name).map(|entry| entry.image)
     }
 
     /// What a record calls the engine of this build.
@@ -71,7 +93,17 @@ impl Engine {
 impl Package<'_> {
     /// The record of this definition, if all that it names is there.
     pub fn finished(&self) -> Result<Option<Built>, Error> {
-        Ok(self.engine.whole(&BuildRecord::key(&self.definition))?.map(Built::before))
+        for origin in [self.local_origin(), Origin::Remote] {
+            if let Some(record) = self.engine.whole(&origin.key(&self.definition))? {
+                return Ok(Some(Built::before(record)));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The origin of what this machine builds of it.
+    pub(super) fn local_origin(&self) -> Origin {
+        if self.engine.replaced.contains(self.name) { Origin::ReplacedInput } else { Origin::Built }
     }
 
     /// Only one process builds a definition at a time.

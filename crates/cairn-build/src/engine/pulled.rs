@@ -12,7 +12,7 @@ use cairn_core::tree::{Name, Tree};
 
 use super::{Engine, order};
 use crate::error::Error;
-use crate::record::BuildRecord;
+use crate::record::{BuildRecord, Origin};
 use crate::steps::Key;
 
 /// The record of an image, and the key that leads to it.
@@ -35,7 +35,7 @@ pub fn stand_alone(store: &Store, tree: &Tree, records: &[&BuildRecord]) -> Resu
     let names: Vec<Name> = records.iter().map(|record| record.name.clone()).collect();
     let keys = keys(tree, &graph::order(tree, &names)?);
     for record in records {
-        let place = BuildRecord::key(&record.definition);
+        let place = record.origin.key(&record.definition);
         store.put_step(&keys[&record.name], place.to_string().as_bytes())?;
     }
     Ok(store.put_step(&any(), b"")?)
@@ -71,15 +71,31 @@ impl Engine {
             return Ok(found);
         }
         let sound: Vec<Name> = order::sound(&self.tree).into_iter().cloned().collect();
-        let digests = self.digests.lock().expect("no panic while it is held");
         for (name, key) in keys(&self.tree, &graph::order(&self.tree, &sound)?) {
             let place =
                 self.store.get_step(&key)?.and_then(|text| String::from_utf8(text).ok()?.parse().ok());
             let Some(record) = place.map(|place| self.whole(&place)).transpose()?.flatten() else { continue };
-            if digests.get(&name).is_none_or(|entry| entry.image == record.image) {
-                found.insert(name, Alone { key, record });
+            if self.replaced.contains(&name) || !self.is_described(&record) {
+                continue;
             }
+            let own = self.whole(&BuildRecord::key(&record.definition))?.filter(|own| {
+                own.origin == Origin::Built && (own.image == record.image || self.targets.contains(&name))
+            });
+            found.insert(name, Alone { key, record: own.unwrap_or(record) });
         }
         Ok(found)
+    }
+
+    /// A pulled image counts only while `digests/` names it and its inputs.
+    fn is_described(&self, record: &BuildRecord) -> bool {
+        let recorded = self.recorded(&record.name);
+        if record.origin == Origin::Imported {
+            return recorded.is_none_or(|image| image == record.image);
+        }
+        let package = &self.tree.packages[&record.name];
+        let input = |name: &Name| Some((name.clone(), self.recorded(name)?));
+        let inputs: Option<BTreeMap<Name, Digest>> = package.dependencies().into_iter().map(input).collect();
+        recorded == Some(record.image)
+            && inputs.is_some_and(|inputs| graph::definition_digest(package, &inputs) == record.definition)
     }
 }

@@ -8,6 +8,7 @@ use std::fs;
 
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
+use cairn_core::store::{self, Store};
 use cairn_core::tree::Name;
 
 use crate::owner::Ownership;
@@ -17,8 +18,51 @@ use crate::owner::Ownership;
 pub enum Origin {
     /// It was built on this machine: its owner may sign it.
     Built,
-    /// It was downloaded.
+    /// It was pulled, or taken from a mirror, and was trusted then.
+    Pulled,
+    /// It was pulled without being trusted, or by a version of cairn that did not record which.
+    Unvouched,
+    /// Another machine built it.
+    Remote,
+    /// It was built here with `--build-context` replacing an input.
+    ReplacedInput,
+    /// It was copied into the second store of `cairn reproduce`.
     Imported,
+}
+
+impl Origin {
+    const ALL: [Origin; 6] =
+        [Self::Built, Self::Pulled, Self::Unvouched, Self::Remote, Self::ReplacedInput, Self::Imported];
+
+    /// As records and scripts have it.
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Built => "built",
+            Self::Pulled => "pulled",
+            Self::Unvouched => "pulled-unvouched",
+            Self::Remote => "remote",
+            Self::ReplacedInput => "replaced-input",
+            Self::Imported => "copied",
+        }
+    }
+
+    /// Whether this machine ran the build.
+    pub fn is_local(self) -> bool {
+        matches!(self, Self::Built | Self::ReplacedInput)
+    }
+
+    /// Where the store keeps such a record of `definition`. Images from elsewhere have keys of their
+    /// own, so that they never overwrite a local build.
+    pub fn key(self, definition: &Digest) -> Digest {
+        let mut key = crate::steps::Key::new(match self {
+            Self::Built | Self::Imported => "build record",
+            Self::Pulled | Self::Unvouched => "pull record",
+            Self::Remote => "remote record",
+            Self::ReplacedInput => "replaced input record",
+        });
+        key.bytes(definition.as_bytes());
+        key.finish()
+    }
 }
 
 /// The record of one finished build.
@@ -53,21 +97,26 @@ pub struct BuildRecord {
 }
 
 impl BuildRecord {
-    /// The key under which the store keeps the record of `definition`.
+    /// The key under which the store keeps the local build of `definition`.
     pub fn key(definition: &Digest) -> Digest {
-        let mut key = crate::steps::Key::new("build record");
-        key.bytes(definition.as_bytes());
-        key.finish()
+        Origin::Built.key(definition)
+    }
+
+    /// The record of `definition` that has exactly this origin.
+    pub fn load(store: &Store, origin: Origin, definition: &Digest) -> Result<Option<Self>, store::Error> {
+        let record = store.get_step(&origin.key(definition))?.and_then(|bytes| Self::decode(&bytes));
+        Ok(record.filter(|record| record.origin == origin))
+    }
+
+    /// Stores the record under the key of its origin.
+    pub fn save(&self, store: &Store) -> Result<(), store::Error> {
+        store.put_step(&self.origin.key(&self.definition), &self.encode())
     }
 
     /// The record as JSON.
     pub fn encode(&self) -> Vec<u8> {
         let text = |text: &str| Value::from(text);
         let digest = |digest: &Digest| Value::from(digest.to_string());
-        let origin = match self.origin {
-            Origin::Built => "built",
-            Origin::Imported => "imported",
-        };
         let host = self.host.iter().map(|(key, value)| (key.as_str(), text(value)));
         let value = Value::object([
             ("cairnBuildRecord", Value::from(1)),
@@ -79,7 +128,7 @@ impl BuildRecord {
             ("layers", Value::Array(self.layers.iter().map(digest).collect())),
             ("platform", text(&self.platform)),
             ("engine", text(&self.engine)),
-            ("origin", text(origin)),
+            ("origin", text(self.origin.name())),
             ("finished", Value::from(self.finished)),
             ("milliseconds", Value::from(self.milliseconds)),
             ("cpuMilliseconds", self.cpu_milliseconds.map_or(Value::Null, Value::from)),
@@ -111,9 +160,10 @@ impl BuildRecord {
             platform: text("platform")?.to_owned(),
             engine: text("engine")?.to_owned(),
             origin: match text("origin")? {
-                "built" => Origin::Built,
-                "imported" => Origin::Imported,
-                _ => return None,
+                // Released versions have one word for all that was built elsewhere.
+                "imported" if text("engine")? == "remote" => Origin::Remote,
+                "imported" => Origin::Unvouched,
+                name => Origin::ALL.into_iter().find(|origin| origin.name() == name)?,
             },
             finished: number("finished")?,
             milliseconds: number("milliseconds")?,

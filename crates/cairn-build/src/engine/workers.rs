@@ -29,6 +29,8 @@ pub struct Order<'a> {
     pub package: &'a tree::Package,
     /// The images that it is built from, in the store.
     pub needs: &'a BTreeMap<Name, Arc<Built>>,
+    /// No earlier result may be returned.
+    pub no_cache: bool,
     /// Where the source archives come from.
     pub sources: &'a dyn Sources,
 }

@@ -13,6 +13,7 @@ use super::schedule::{self, OnFailure, Task};
 use super::{Built, Engine, estimate_key, order};
 use crate::error::{Difference, Error};
 use crate::progress::Event;
+use crate::record::Origin;
 use cairn_core::digests::{Entry, version_field};
 
 impl Engine {
@@ -196,7 +197,7 @@ impl Engine {
         let mut digests = self.digests.lock().expect("no panic while it is held");
         digests.reload()?;
         let mut groups: Vec<String> = Vec::new();
-        for Built { record, .. } in built {
+        for Built { record, .. } in built.filter(|built| built.record.origin == Origin::Built) {
             let version = version_field(Some(&record.version));
             digests.set(record.name.clone(), Entry { image: record.image, version });
             groups.push(record.name.group().to_owned());

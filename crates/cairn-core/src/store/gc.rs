@@ -7,16 +7,24 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::os::unix::fs::MetadataExt;
+use std::io::Read;
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
+use rustix::fs::{Mode, OFlags};
+
 use crate::digest::Digest;
+use crate::report::Report;
 
 use super::{Result, Store, at, step, tree};
 
 /// Documents that refer to something are no longer than this.
 const MAX_REFERRER: u64 = 4 * 1024 * 1024;
+
+/// A log longer than this is cut down to its last [`LOG_TAIL`] bytes.
+const MAX_LOG: u64 = 8 << 20;
+const LOG_TAIL: u64 = 1 << 20;
 
 /// What a garbage collection removed.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -36,6 +44,8 @@ pub struct Kept {
     pub logs: BTreeSet<String>,
     /// Whatever was made or used since then.
     pub since: Option<SystemTime>,
+    /// Every source, because some definition cannot say which ones it needs.
+    pub all_sources: bool,
 }
 
 impl Store {
@@ -50,21 +60,47 @@ impl Store {
 
     /// As [`Store::gc`]; if this is only a `rehearsal`, nothing is removed.
     pub fn collect(self, kept: &Kept, rehearsal: bool) -> Result<Freed> {
+        self.collect_reporting(kept, rehearsal, &|_: &str| {})
+    }
+
+    /// The key and value of every step record. Listing them does not count as using them.
+    pub fn records(&self) -> Result<Vec<(Digest, Vec<u8>)>> {
+        let steps = self.home.join("steps");
+        let read = |key: Digest| {
+            let mut bytes = Vec::new();
+            let flags = OFlags::RDONLY | OFlags::CLOEXEC | OFlags::NOATIME;
+            let file = rustix::fs::open(steps.join(key.hex()), flags, Mode::empty()).ok()?;
+            fs::File::from(file).take(MAX_REFERRER).read_to_end(&mut bytes).ok()?;
+            Some((key, step::unseal(&bytes)?.to_vec()))
+        };
+        Ok(used_since(&steps, UNIX_EPOCH)?.into_iter().filter_map(read).collect())
+    }
+
+    /// As [`Store::collect`], with progress.
+    pub fn collect_reporting(self, kept: &Kept, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
         self.exclude(|| {})?;
         let mut roots = kept.roots.clone();
         if let Some(since) = kept.since {
             roots.extend(used_since(&self.home.join("steps"), since)?);
         }
         let reachable = reachable(&self.home, &roots);
-        let mut sweep = Sweep { store: &self, since: kept.since, rehearsal, freed: Freed::default() };
+        let mut sweep = Sweep { store: &self, since: kept.since, rehearsal, report, freed: Freed::default() };
         // Records go before what they name, in case this is interrupted.
         for dir in ["steps", "trees", "blobs/sha256", "sources/sha256"] {
-            sweep.dir(&self.home.join(dir), |name| is_kept(name, &reachable))?;
+            let all = kept.all_sources && dir == "sources/sha256";
+            sweep.dir(&self.home.join(dir), |name| all || is_kept(name, &reachable))?;
         }
         sweep.dir(&self.home.join("logs"), |name| kept.logs.contains(name))?;
+        for package in fs::read_dir(self.logs()).into_iter().flatten().flatten() {
+            // In a rehearsal, the logs that would be removed are still there.
+            if !rehearsal || kept.logs.contains(&*package.file_name().to_string_lossy()) {
+                sweep.shorten_logs(&package.path())?;
+            }
+        }
         sweep.since = None;
         sweep.dir(&self.home.join("tmp"), |_| false)?;
         let freed = sweep.freed;
+        sweep.report = &|_: &str| {};
         // What is kept beside those, and locks, which nobody holds now, are not worth being counted.
         for dir in ["sums", "unchecked/blobs", "unchecked/trees"].map(|dir| self.home.join(dir)) {
             let things = if dir.ends_with("blobs") { "blobs/sha256" } else { "trees" };
@@ -143,6 +179,7 @@ struct Sweep<'a> {
     store: &'a Store,
     since: Option<SystemTime>,
     rehearsal: bool,
+    report: &'a dyn Report,
     freed: Freed,
 }
 
@@ -152,15 +189,37 @@ impl Sweep<'_> {
         let mut entries: Vec<_> = fs::read_dir(dir).and_then(Iterator::collect).map_err(at("list", dir))?;
         // In this order a tree goes before the list of its owners.
         entries.sort_by_cached_key(fs::DirEntry::file_name);
-        for entry in entries {
+        entries.retain(|entry| !entry.file_name().to_str().is_some_and(&keep) && !self.is_new(&entry.path()));
+        let total = entries.len();
+        for (done, entry) in entries.iter().enumerate() {
             let path = entry.path();
-            if entry.file_name().to_str().is_some_and(&keep) || self.is_new(&path) {
-                continue;
+            if !self.rehearsal && done % (total / 10).max(20) == 0 {
+                self.report.note(&format!("Removing from {}: {} of {total}", dir.display(), done + 1));
             }
             self.freed.items += 1;
             self.freed.bytes += size(&path);
             if !self.rehearsal {
                 self.store.remove_whole(&path)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Cuts each oversized log down to its end, in place, so that it works on a full disk.
+    fn shorten_logs(&mut self, dir: &Path) -> Result<()> {
+        for log in fs::read_dir(dir).into_iter().flatten().flatten() {
+            let (path, length) = (log.path(), log.metadata().map_or(0, |meta| meta.len()));
+            if length <= MAX_LOG {
+                continue;
+            }
+            self.freed.bytes += length - LOG_TAIL;
+            if !self.rehearsal {
+                let mut tail = vec![0; LOG_TAIL as usize];
+                let read =
+                    fs::File::open(&path).and_then(|log| log.read_exact_at(&mut tail, length - LOG_TAIL));
+                let text = [b"[cairn gc removed the start of this log]\n".as_slice(), &tail].concat();
+                read.and_then(|()| fs::write(&path, text)).map_err(at("shorten", &path))?;
+                self.report.note(&format!("Shortened {}", path.display()));
             }
         }
         Ok(())

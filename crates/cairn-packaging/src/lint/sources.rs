@@ -10,7 +10,7 @@ use crate::fixes::Fixes;
 use crate::opaque::review;
 use crate::opaque_list::{self, Line};
 use crate::scan::{self, Found};
-use cairn_build::steps::Key;
+use cairn_build::sources::scan_key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::Store;
@@ -107,10 +107,7 @@ fn list(package: &Package) -> Result<Vec<Line>> {
 type Looked = Option<std::result::Result<Vec<Found>, String>>;
 
 fn look(store: &Store, checksum: &Digest) -> Result<Looked> {
-    // The number changes with what the scanner finds.
-    let mut key = Key::new(concat!("opaque 2 ", env!("CARGO_PKG_VERSION")));
-    key.bytes(checksum.as_bytes());
-    let key = key.finish();
+    let key = scan_key(checksum);
     let known = store.get_step(&key).map_err(doing("read the store"))?;
     let known = known.and_then(|bytes| scan::decode(std::str::from_utf8(&bytes).ok()?));
     if let Some(found) = known {

@@ -33,6 +33,8 @@ pub fn is_needed(engine: &Engine, package: &Package, line: Span, image: Option<D
     tree.packages.insert(name.clone(), without);
     let options = Options { update: false, no_cache: false, ..engine.options.clone() };
     let mut other = Engine::new(engine.store.clone(), Arc::new(tree), options);
+    // Pulled images count only while they are the recorded ones.
+    other.digests = engine.digests.lock().expect("no panic while it is held").clone().into();
     other.sources = engine.sources.clone();
     other.progress = engine.progress.clone();
     let attempt = other.attempt(std::slice::from_ref(&name)).map_err(|e| Failure::from(&e))?;

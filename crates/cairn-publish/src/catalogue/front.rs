@@ -2,6 +2,7 @@
 
 use super::html::{self, escape, size};
 use super::{Entry, Site};
+use cairn_trust::verdict::Status;
 use std::fmt::Write;
 
 /// The groups in the order in which people look for them.
@@ -13,11 +14,12 @@ const GROUPS: [(&str, &str, &str); 4] = [
 ];
 
 pub fn page(site: &Site, entries: &[Entry]) -> String {
-    let rebuilt = entries.iter().filter(|entry| entry.refused.is_none()).count();
+    let rebuilt = entries.iter().filter(|entry| entry.verdict.is_trusted()).count();
     let mut body = format!(
         "<section class=\"intro\">\n<h1>Images that you can check, down to the first 167 bytes</h1>\n\
          <p>Open source packages as container images. Every byte is compiled from source, starting with a \
-         hand-written seed. Rebuild any of them: you get the same digest, or you have found something.</p>\n{}</section>\n",
+         hand-written seed. Rebuild any of them: you get the same digest, or you have found something.</p>\n{}{}</section>\n",
+        site.warning(),
         start(site, entries)
     );
     let _ = writeln!(
@@ -47,7 +49,7 @@ pub fn page(site: &Site, entries: &[Entry]) -> String {
     }
     let _ = write!(
         body,
-        "<footer><p>{rebuilt} of {} images have been rebuilt by enough people to be accepted by the rule of this \
+        "<footer><p>{rebuilt} of {} images are trusted by the policy of this \
          tree.{}</p></footer>\n<script src=\"search.js\"></script>\n",
         entries.len(),
         if site.state.is_empty() {
@@ -70,16 +72,14 @@ fn start(site: &Site, entries: &[Entry]) -> String {
 
 fn card(body: &mut String, entry: &Entry) {
     let name = escape(entry.name.as_str());
-    let people = match entry.rebuilt.len() {
-        0 => "<span class=\"people none\">not rebuilt yet</span>".to_owned(),
-        1 => "<span class=\"people\">rebuilt by 1 person</span>".to_owned(),
-        n => format!("<span class=\"people\">rebuilt by {n} people</span>"),
+    let (class, text) = match (entry.verdict.status(), entry.verdict.tally.votes.len()) {
+        (Status::Trusted, 1) => ("people", "rebuilt by 1 person".to_owned()),
+        (Status::Trusted, n) => ("people", format!("rebuilt by {n} people")),
+        (status @ (Status::Disputed | Status::Withdrawn), _) => ("people bad", status.name().to_owned()),
+        (status @ (Status::Replaced | Status::Unsigned), _) => ("people none", status.name().to_owned()),
+        _ => ("people none", "not trusted".to_owned()),
     };
-    let people = if entry.objections.is_empty() {
-        people
-    } else {
-        "<span class=\"people bad\">disputed</span>".into()
-    };
+    let people = format!("<span class=\"{class}\">{text}</span>");
     let _ = writeln!(
         body,
         "<li data-find=\"{name} {about}\"><a href=\"{name}/\"><span><b>{short}</b> <span class=\"version\">{version}</span></span>\

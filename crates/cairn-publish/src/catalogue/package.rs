@@ -4,6 +4,8 @@ use super::html::{self, escape, size};
 use super::{Entry, File, Site, Source, picture};
 use crate::folder::source_path;
 use cairn_core::tree::Name;
+use cairn_trust::date;
+use cairn_trust::verdict::Status;
 use std::fmt::Write;
 
 /// `known` says which packages have a page.
@@ -69,15 +71,20 @@ pub fn pull(site: &Site, entry: &Entry) -> String {
 }
 
 fn people(body: &mut String, entry: &Entry) {
-    let (class, verdict) = match (&entry.refused, entry.objections.is_empty()) {
-        (_, false) => ("bad", "People disagree about this image. Do not use it until they have settled it."),
-        (None, true) => ("good", "Enough people have rebuilt it and got these bytes."),
-        (Some(_), true) => ("wait", "Not enough people have rebuilt it yet."),
+    let (class, verdict) = match entry.verdict.status() {
+        Status::Trusted => ("good", "Enough people have rebuilt it and got these bytes."),
+        Status::Replaced => ("wait", "This image was trusted. Its successor is not published yet."),
+        Status::Unsigned => ("wait", "Nobody has signed this image."),
+        Status::Unvouched => ("wait", "This image is not trusted: signatures are missing."),
+        Status::Refused => ("bad", "This image is not trusted."),
+        Status::Withdrawn => ("bad", "This image, or one below it, was withdrawn. Do not use it."),
+        Status::Disputed => ("bad", "People disagree about this image, or one below it. Do not use it."),
     };
     let _ = writeln!(body, "<section>\n<h2>Who rebuilt it</h2>\n<p class=\"verdict {class}\">{verdict}</p>");
-    if !entry.rebuilt.is_empty() {
+    if !entry.verdict.tally.votes.is_empty() {
         body.push_str("<table>\n<tr><th>Person</th><th>On</th><th>When</th></tr>\n");
-        for one in &entry.rebuilt {
+        for one in &entry.verdict.tally.votes {
+            let host = &one.said.host;
             let organisation = if one.organisation.is_empty() {
                 String::new()
             } else {
@@ -87,17 +94,15 @@ fn people(body: &mut String, entry: &Entry) {
                 body,
                 "<tr><td>{}{organisation}</td><td>{}</td><td>{}</td></tr>",
                 escape(&one.person),
-                escape(&one.machine),
-                escape(&one.day)
+                escape(&format!("{}, {}, {}", host.cpu, host.distribution, host.engine)),
+                date::show(one.said.timestamp)
             );
         }
         body.push_str("</table>\n");
     }
-    for objection in &entry.objections {
-        let _ = writeln!(body, "<p class=\"objection\">{}</p>", escape(objection));
-    }
-    if let Some(why) = &entry.refused {
-        let _ = writeln!(body, "<p class=\"quiet\">{}</p>", escape(why));
+    let class = if entry.verdict.status().is_rejected() { "objection" } else { "quiet" };
+    for reason in &entry.verdict.reasons {
+        let _ = writeln!(body, "<p class=\"{class}\">{}</p>", escape(reason));
     }
     body.push_str("</section>\n");
 }
@@ -144,10 +149,11 @@ fn html_list(body: &mut String, title: &str, about: &str, items: &[String]) {
     body.push_str("</ul>\n</section>\n");
 }
 
-pub fn files(name: &Name, files: &[File]) -> String {
+pub fn files(site: &Site, name: &Name, files: &[File]) -> String {
     let mut body = format!(
-        "<section class=\"intro\">\n<p class=\"quiet\"><a href=\"./\">{}</a> /</p>\n<h1>Files</h1>\n</section>\n<pre class=\"files\">",
-        escape(name.as_str())
+        "<section class=\"intro\">\n<p class=\"quiet\"><a href=\"./\">{}</a> /</p>\n<h1>Files</h1>\n{}</section>\n<pre class=\"files\">",
+        escape(name.as_str()),
+        site.warning()
     );
     for File { path, size: bytes, mode, link } in files {
         let link = link.as_ref().map_or(String::new(), |to| format!(" → {}", escape(to)));

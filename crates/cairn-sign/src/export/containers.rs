@@ -2,17 +2,15 @@
 //!
 //! They know "signed by any key of this keyring", and that every requirement of a list
 //! must hold; [`super::sets`] says k of n people with that. An image that cairn refuses is
-//! rejected by its name, which goes before the rule for its group.
+//! rejected by its name, tag or digest, which go before the rule for its group.
 
-use super::{Export, voters};
-use crate::vouched;
+use super::{Export, Version, voters};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_trust::people::Person;
-use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
@@ -57,8 +55,13 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     let paths: BTreeSet<&str> =
         places.iter().map(|(place, _)| place.split_once('/').map_or("", |(_, path)| path)).collect();
     let mut signatures = 0;
-    for (subject, _) in &export.subjects {
-        signatures += write_lookaside(export, subject, &paths)?;
+    for version in &export.versions {
+        // A recorded image that is not trusted is rejected by name, whatever votes it has.
+        if version.verdict.status().keeps_votes()
+            || export.gate.recorded().get(&version.name) == Some(&version.image)
+        {
+            signatures += write_lookaside(dir, version, &paths)?;
+        }
     }
     Ok(signatures)
 }
@@ -86,13 +89,30 @@ fn policy(
         }
     }
     let reject = Value::Array(vec![Value::object([("type", Value::from("reject"))])]);
-    for (subject, _) in export.subjects.iter().filter(|(_, refused)| refused.is_some()) {
-        scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{}", subject.name), reject.clone())));
+    for scope in rejected(export) {
+        scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{scope}"), reject.clone())));
     }
     Ok(Value::object([
         ("default", reject),
         ("transports", Value::object([("docker", Value::Object(scopes))])),
     ]))
+}
+
+/// `NAME`, `NAME:TAG` and `NAME@DIGEST` of all that clients must not accept.
+fn rejected(export: &Export<'_>) -> BTreeSet<String> {
+    let names = export.gate.recorded().keys().chain(export.versions.iter().map(|version| &version.name));
+    let refused = names.filter(|name| !export.gate.verdict(name).is_trusted());
+    let mut scopes: BTreeSet<String> = refused.map(ToString::to_string).collect();
+    let (good, bad): (Vec<&Version>, Vec<&Version>) =
+        export.versions.iter().partition(|version| version.verdict.status().keeps_votes());
+    let good_tags: BTreeSet<_> = good.iter().map(|version| (&version.name, &version.tag)).collect();
+    for Version { name, tag, image, .. } in bad {
+        scopes.insert(format!("{name}@{image}"));
+        if tag != "latest" && !good_tags.contains(&(name, tag)) {
+            scopes.insert(format!("{name}:{tag}"));
+        }
+    }
+    scopes
 }
 
 /// A repository, if it is an image's name: it becomes a path and a line of YAML.
@@ -128,13 +148,11 @@ fn requirements(
 /// `REPOSITORY@sha256=HEX/signature-N`, without gaps and only of people who vote: a gap
 /// or a file that is no signature makes the clients refuse the image. One signature for
 /// each person is enough for them.
-fn write_lookaside(export: &Export<'_>, subject: &Subject, paths: &BTreeSet<&str>) -> Result<usize> {
-    let Export { judge, dir, .. } = export;
-    let votes = vouched::votes(judge, subject)?;
-    let image = subject.image.expect("packages without an image were left out");
+fn write_lookaside(dir: &Path, version: &Version, paths: &BTreeSet<&str>) -> Result<usize> {
+    let votes = &version.verdict.votes;
     for path in paths {
         let target =
-            dir.join("lookaside").join(path).join(format!("{}@sha256={}", subject.name, image.hex()));
+            dir.join("lookaside").join(path).join(format!("{}@sha256={}", version.name, version.image.hex()));
         for (index, vote) in votes.iter().enumerate() {
             write_whole(&target.join(format!("signature-{}", index + 1)), vote)?;
         }

@@ -34,8 +34,8 @@ struct Link {
 /// Writes all layouts; gives the number of links.
 pub fn write(export: &Export<'_>) -> Result<usize> {
     let mut links = 0;
-    for (subject, refused) in &export.subjects {
-        links += package(export, subject, refused.is_some())?;
+    for (subject, verdict) in &export.subjects {
+        links += package(export, subject, !verdict.is_trusted())?;
     }
     Ok(links)
 }

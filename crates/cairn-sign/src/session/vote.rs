@@ -9,9 +9,9 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
+use cairn_core::tree::Name;
 use cairn_trust::folder;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::tag;
 use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
 
@@ -41,6 +41,14 @@ impl Session<'_> {
         if self.signer.person.is_machine() && !self.is_reproduced(subject, &record, named)? {
             return Ok(());
         }
+        if let Some(input) = self.unvouched_input(subject)? {
+            let what = format!("{} rests on {input}, which is neither trusted nor built here", subject.name);
+            if named {
+                return Err(Failure::failed(what).hint(format!("cairn build --no-cache {input}")));
+            }
+            self.output.note(&format!("{what}: not signed"));
+            return Ok(());
+        }
         let facts = host::facts(&record.engine);
         if expected != record.image {
             self.dispute(subject, &record, expected, facts.clone())?;
@@ -68,18 +76,47 @@ impl Session<'_> {
 
     /// The record of a local build of this definition; never one of a downloaded image.
     fn built_here(&self, subject: &Subject) -> Result<Option<BuildRecord>> {
-        let bytes = self
-            .store
-            .get_step(&BuildRecord::key(&subject.definition))
-            .map_err(doing("read the build records"))?;
-        let record = bytes.and_then(|bytes| BuildRecord::decode(&bytes));
-        Ok(record.filter(|record| record.origin == Origin::Built))
+        BuildRecord::load(self.store, Origin::Built, &subject.definition)
+            .map_err(doing("read the build records"))
+    }
+
+    /// An image below the subject that is neither trusted nor built here from such images.
+    fn unvouched_input(&mut self, subject: &Subject) -> Result<Option<Name>> {
+        let (gate, store) = (self.gate, self.store);
+        for (name, image) in &subject.needs {
+            if self.sound_inputs.contains(name) {
+                continue;
+            }
+            let Some(input) = gate.subject(name) else { return Ok(Some(name.clone())) };
+            let has = |origin: Origin| -> Result<bool> {
+                let record = BuildRecord::load(store, origin, &input.definition)
+                    .map_err(doing("read the build records"))?;
+                Ok(record.is_some_and(|record| record.image == *image))
+            };
+            let fault = if has(Origin::Built)? { self.unvouched_input(input)? } else { Some(name.clone()) };
+            if fault.is_some() {
+                // An image that was trusted when it was pulled stays good while a new snapshot is signed.
+                let verdict = gate.verdict(name);
+                let is_sound =
+                    verdict.is_trusted() || has(Origin::Pulled)? && !verdict.status().is_rejected();
+                if !is_sound {
+                    return Ok(fault);
+                }
+            }
+            self.sound_inputs.insert(name.clone());
+        }
+        Ok(None)
     }
 
     fn reproduction(&self, subject: &Subject, record: &BuildRecord, host: Host) -> Result<Reproduction> {
         let machine = self.signer.person.is_machine();
         Ok(Reproduction {
-            reference: format!("{}/{}:{}", self.trust.policy.repository, subject.name, tag(&record.version)),
+            reference: format!(
+                "{}/{}:{}",
+                self.trust.policy.repository,
+                subject.name,
+                layout::tag(&record.version)
+            ),
             image: record.image,
             creator: CREATOR.to_owned(),
             timestamp: self.now,

@@ -1,11 +1,12 @@
 //! Taking statements in one by one, then counting what was taken.
 
 use super::objections::{Objection, Objections, Said};
-use super::{CLOCK_SLACK, Ignored, Question, Reason, Refusal, Rules, Signed, Tally, Verified, Vote, tag};
+use super::{CLOCK_SLACK, Ignored, Question, Reason, Refusal, Rules, Signed, Tally, Verified, Vote};
 use crate::date::{self, DAY};
 use crate::people::{Key, Person, Role};
 use crate::statement::{Dispute, Reproducer, Reproduction, Statement};
 use cairn_core::digest::Digest;
+use cairn_core::layout;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -147,11 +148,13 @@ impl Count<'_> {
             self.object(one, person, said.image, false, said.timestamp);
             return Err(Ignored::OtherSubject(format!("image {}", said.image)));
         }
-        let reference =
-            format!("{}/{}:{}", self.rules.policy.repository, question.name, tag(&question.version));
+        // Older votes have the version itself after the colon, even if that is not a valid tag.
+        let version = if question.version.is_empty() { "latest" } else { question.version.as_str() };
+        let references = [layout::tag(version).as_str(), version]
+            .map(|tag| format!("{}/{}:{tag}", self.rules.policy.repository, question.name));
         if said.name != question.name.as_str()
             || said.version != question.version
-            || said.reference != reference
+            || !references.contains(&said.reference)
         {
             return Err(Ignored::OtherSubject(format!("{} {}", said.reference, said.version)));
         }

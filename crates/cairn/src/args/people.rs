@@ -166,6 +166,9 @@ pub struct Publish {
 pub struct Push {
     /// HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc. Begin with http:// if it has no HTTPS
     pub registry: String,
+    /// Name images GROUP-NAME instead of GROUP/NAME, as Docker Hub needs
+    #[arg(long)]
+    pub flat: bool,
     #[command(flatten)]
     pub packages: Names,
 }
@@ -176,9 +179,9 @@ pub struct Pull {
     #[arg(value_name = "NAME", required = true)]
     pub names: Vec<String>,
     /// A folder or address that `cairn publish` filled. Can be given several times
-    #[arg(long, value_name = "PLACE", env = "CAIRN_IMAGES", value_delimiter = ' ', required = true)]
+    #[arg(long, value_name = "PLACE", env = "CAIRN_IMAGES", hide_env_values = true, required = true)]
     pub from: Vec<String>,
-    /// Also take an image that nobody vouches for, if this tree's digests/ names it
+    /// Accept missing signatures, but never an objection, an expired snapshot or a rollback
     #[arg(long)]
     pub unvouched: bool,
 }

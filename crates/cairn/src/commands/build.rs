@@ -2,16 +2,17 @@
 
 use crate::args::{Build, Global, Names};
 use crate::commands::{finished, stage};
-use crate::error::{Failure, Kind, Result};
+use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, count, duration, milliseconds, print_json};
 use crate::project::Project;
-use crate::remote::{Farm, JOBS};
+use crate::remote::{self, Farm, JOBS};
 use crate::session;
 use crate::sources::StoreSources;
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine, Event};
+use cairn_core::graph;
 use cairn_core::json::Value;
-use cairn_core::tree::{Name, Package};
+use cairn_core::tree::{Name, Package, Tree};
 use rustix::process::{Signal, set_parent_process_death_signal};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -34,14 +35,22 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     }
     if stages.is_empty() || !packages.is_empty() {
         let targets = session::targets(&engine.tree, &Names { names: packages })?;
+        engine.targets = targets.iter().cloned().collect();
         if args.dry_run {
             return plan(global, &engine, &targets, output);
         }
         engine.imported = finished(global, &engine, &args.finished, &targets, output)?;
+        if args.update && args.remote.is_some() {
+            output.warn("--update records only what this machine builds, so --remote is not used");
+        }
         // What is finished needs no other machine.
         if let Some(address) = &args.remote
+            && !args.update
             && !engine.unfinished(&targets).map_err(|e| session::failure(&e))?.is_empty()
         {
+            if remote::exposes_token(address) {
+                output.warn("CAIRN_REMOTE_TOKEN is sent unencrypted: use grpcs://");
+            }
             engine.workers =
                 Some(Arc::new(Farm::open(address, engine.store.clone(), args.how.cpus.unwrap_or(0))?));
             engine.options.jobs = args.how.jobs.map_or(JOBS, usize::from);
@@ -84,7 +93,28 @@ fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
     for (name, other) in &pairs {
         digests.stand_in(name, other);
     }
+    for (name, other) in &pairs {
+        let names =
+            args.names.iter().map(|text| text.split(':').next().unwrap_or_default().to_owned()).collect();
+        let above = above(&engine.tree, name, &session::targets(&engine.tree, &Names { names })?)?;
+        if above.is_empty() || name == other {
+            return Err(Failure::usage(format!("--build-context {name}={other} would change nothing"))
+                .hint("in NAME=OTHER, NAME is what the package is built from, and OTHER replaces it"));
+        }
+        engine.replaced.extend(above.into_iter().chain([name.clone()]));
+    }
     Ok(engine)
+}
+
+/// Those of `targets` and their inputs that are built from `name`, directly or not.
+fn above(tree: &Tree, name: &Name, targets: &[Name]) -> Result<BTreeSet<Name>> {
+    let mut above = BTreeSet::new();
+    for node in graph::order(tree, targets).map_err(doing("order the packages"))? {
+        if node.needs.iter().any(|need| need == name || above.contains(need)) {
+            above.insert(node.name);
+        }
+    }
+    Ok(above)
 }
 
 /// Has all sources here before hours of compiling. A package that was begun has what it needs.
@@ -94,8 +124,14 @@ fn fetch(global: &Global, engine: &Engine, targets: &[Name], offline: bool) -> R
         !engine.options.no_cache && steps.iter().any(|step| step.seconds.is_some())
     };
     let left = engine.unfinished(targets).map_err(|e| session::failure(&e))?;
-    let left: Vec<&Package> =
-        left.iter().filter(|name| !begun(name)).map(|name| &engine.tree.packages[name]).collect();
+    let lacks_source = |name: &Name| {
+        engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
+    };
+    let left: Vec<&Package> = left
+        .iter()
+        .filter(|name| lacks_source(name) && !begun(name))
+        .map(|name| &engine.tree.packages[name])
+        .collect();
     if left.is_empty() {
         return Ok(());
     }
@@ -128,7 +164,7 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
             new.push(record.name.as_str())
         }
         if output.json {
-            print_json(&result(built, engine.imported.contains_key(&record.name), recorded));
+            print_json(&result(built, recorded));
         } else {
             text += &format!("{} {}\n", record.image, record.name);
         }
@@ -141,13 +177,18 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
         [name] => lines.push(format!("{name}: {did} digests/{}.txt", name.group())),
         _ => lines.push(format!("{}: {did} digests/", count(same.len(), "image"))),
     }
+    let elsewhere =
+        built.iter().map(|built| &built.record).filter(|r| targets.contains(&r.name) && !r.origin.is_local());
+    lines.extend(
+        elsewhere.map(|record| format!("{}: not built here ({})", record.name, record.origin.name())),
+    );
     if !new.is_empty() {
         lines.push(format!("nothing to compare with yet: cairn build --update {}", new.join(" ")));
     }
     lines.join("\n")
 }
 
-fn result(built: &Built, imported: bool, recorded: bool) -> Value {
+fn result(built: &Built, recorded: bool) -> Value {
     let record = &built.record;
     Value::object([
         ("event", Value::from("built")),
@@ -157,7 +198,8 @@ fn result(built: &Built, imported: bool, recorded: bool) -> Value {
         ("definition", record.definition.to_string().into()),
         ("platform", record.platform.as_str().into()),
         ("cached", Value::Bool(built.cached)),
-        ("imported", Value::Bool(imported)),
+        ("imported", Value::Bool(!record.origin.is_local())),
+        ("origin", record.origin.name().into()),
         ("recorded", Value::Bool(recorded)),
     ])
 }

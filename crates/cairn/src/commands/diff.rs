@@ -95,8 +95,9 @@ fn operand(global: &Global, store: &Store, text: &str) -> Result<Operand> {
 
 /// The image of a package's last build here.
 fn last_build(global: &Global, text: &str) -> Result<Digest> {
-    let engine = session::engine(global, &How::default(), false, Output::new(global))?;
+    let mut engine = session::engine(global, &How::default(), false, Output::new(global))?;
     let name = session::find(&engine.tree, text)?;
+    engine.targets.insert(name.clone());
     let built = engine.finished(&name).map_err(|e| session::failure(&e))?;
     built.map(|built| built.record.image).ok_or_else(|| {
         Failure::failed(format!("{name} has not been built on this machine as it is now"))

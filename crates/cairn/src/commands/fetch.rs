@@ -78,7 +78,7 @@ fn each(
                 ("source", digest.to_string().into()),
                 ("location", source.url.to_string().into()),
             ])),
-            Ok(()) => println!("{digest} {}", source.url),
+            Ok(()) => println!("{digest} {}", crate::output::redact(&source.url.to_string())),
             Err(why) => failed.push(format!("{name}: {why}")),
         }
     }

@@ -32,7 +32,8 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
     let finished = engine.finished_all(&names).map_err(|e| session::failure(&e))?;
     let mut found = Vec::new();
     for name in &names {
-        let listed = look(&engine, name, finished.contains_key(name))?;
+        let listed =
+            look(&engine, name, finished.get(name).is_some_and(|built| built.record.origin.is_local()))?;
         let text = format!("{name} {}", listed.what).to_lowercase();
         if args.words.iter().all(|word| text.contains(&word.to_lowercase())) {
             found.push(listed);
@@ -50,7 +51,11 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
     let width = |text: fn(&Listed) -> usize| found.iter().map(text).max().unwrap_or(0);
     let (names, versions) = (width(|l| l.package.name.as_str().len()), width(|l| version(l).len()));
     for listed in &found {
-        let mark = if listed.built { "built" } else { "" };
+        let mark = match finished.get(&listed.package.name) {
+            Some(_) if listed.built => "built",
+            Some(_) => "here",
+            None => "",
+        };
         let line = format!(
             "{:names$}  {:versions$}  {mark:5}  {}",
             listed.package.name.as_str(),
@@ -96,11 +101,15 @@ pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
     let (left, tasks) = session::unfinished(global, &engine, std::slice::from_ref(&name))?;
     let listed = look(&engine, &name, left.is_empty())?;
     let bytes = bytes(&engine, &name)?;
+    let origin = engine.finished(&name).map_err(|e| session::failure(&e))?.map(|built| built.record.origin);
+    let elsewhere = origin.filter(|origin| !origin.is_local());
+    let listed = Listed { built: listed.built && elsewhere.is_none(), ..listed };
     let needs = listed.package.dependencies();
     if output.json {
         let mut members = members(&listed);
         members.push(("needs", Value::strings(needs.iter().map(|need| need.as_str()))));
         members.push(("bytes", bytes.map_or(Value::Null, |bytes| Value::Number(bytes as i64))));
+        members.push(("origin", origin.map_or(Value::Null, |origin| origin.name().into())));
         members.push(("to_build", Value::strings(left.iter().map(Name::as_str))));
         members.push(("about_ms", milliseconds(tasks.left(|_| 0.0))));
         print_json(&Value::object(members));
@@ -112,7 +121,10 @@ pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
         None => println!("image:  no digest is recorded yet"),
     }
     match (bytes, left.len()) {
-        (Some(bytes), _) => println!("built:  yes, {}", size(bytes)),
+        (Some(bytes), _) => match elsewhere {
+            Some(origin) => println!("built:  not here ({}), {}", origin.name(), size(bytes)),
+            None => println!("built:  yes, {}", size(bytes)),
+        },
         (None, 1) => println!("built:  no; it takes about {}", duration(tasks.left(|_| 0.0))),
         (None, more) => println!(
             "built:  no; with {} that it needs about {}",

@@ -1,14 +1,15 @@
 //! `cairn review NAME`: all that somebody reads before `cairn sign --review`.
 
 use crate::args::{Global, Review};
-use crate::commands::trust;
-use crate::error::Result;
+use crate::error::{Result, doing};
 use crate::output::Output;
 use crate::project::{self, Project};
 use crate::session;
 use crate::sources::StoreSources;
+use cairn_core::digests::Digests;
 use cairn_packaging::review::history::History;
 use cairn_packaging::review::{Report, definition, sources};
+use cairn_trust::subject;
 use std::sync::Arc;
 
 pub fn run(global: &Global, args: &Review, output: Output) -> Result<()> {
@@ -37,7 +38,8 @@ pub fn run(global: &Global, args: &Review, output: Output) -> Result<()> {
     };
     let fetch = StoreSources::new(&project, store.clone(), args.offline)?;
     sources::show(out, &store, &fetch, &old, &package.needs.sources)?;
-    match trust::Context::open(global)?.subjects.iter().find(|s| s.name == name).map(|s| s.definition) {
+    let digests = Digests::load(&project.digests()).map_err(doing("read digests/"))?;
+    match subject::all(&tree, &digests)?.iter().find(|s| s.name == name).map(|s| s.definition) {
         Some(definition) => {
             out.heading(&format!("read? {definition}"));
             println!("cairn sign --as PERSON --review {name}");

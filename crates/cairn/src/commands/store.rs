@@ -5,8 +5,10 @@ use crate::error::{Failure, Result, doing};
 use crate::output::{Output, count, print_json, size, visible};
 use crate::project::{self, Project};
 use crate::session;
+use cairn_build::engine::roots_except;
 use cairn_build::progress::Silent;
 use cairn_build::{Engine, Options};
+use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::store::{Examined, Kept, Store};
 use cairn_core::tree::{Name, StatCache};
@@ -59,9 +61,9 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
     store.exclude(waiting).map_err(doing("have the store alone"))?;
     let memory = store.home().join("stat");
     let mut kept = Kept::default();
-    keep(&engine, &mut kept)?;
+    output.note("Looking for what the package trees need");
+    let mut all_known = keep(&engine, &mut kept, output)?;
     drop(engine);
-    let mut days = args.keep_days;
     let mut trees = BTreeSet::from([own.root.clone()]);
     for root in store.users().into_iter().chain(StatCache::trees(&memory)) {
         if !trees.insert(root.clone()) {
@@ -69,9 +71,15 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
         }
         let shown = visible(root.display().to_string());
         if root.join("packages").is_dir() {
-            match other(&root, &store).and_then(|engine| keep(&engine, &mut kept)) {
-                Ok(()) => continue,
-                Err(failure) => output.note(&format!("{shown} cannot be read: {}", failure.what)),
+            match other(&root, &store).and_then(|engine| keep(&engine, &mut kept, output)) {
+                Ok(readable) => {
+                    all_known &= readable;
+                    continue;
+                }
+                Err(failure) => {
+                    output.note(&format!("{shown} cannot be read: {}", failure.what));
+                    keep_unreadable(&store, &[], &mut kept)?;
+                }
             }
         } else if args.forget_missing || root.parent().is_some_and(Path::exists) {
             trees.remove(&root);
@@ -83,6 +91,10 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
             output
                 .note(&format!("{shown} is not there: is its disk mounted? (If deleted: --forget-missing)"));
         }
+        all_known = false;
+    }
+    let mut days = args.keep_days;
+    if !all_known {
         output.note(&format!("So everything that was used in the last {ABSENT_DAYS} days is kept"));
         days = days.max(Some(ABSENT_DAYS));
     }
@@ -93,7 +105,8 @@ pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
         let _ = StatCache::keep_only(&memory, &trees);
     }
     let store = Arc::into_inner(store).expect("only the engines had it besides");
-    let freed = store.collect(&kept, args.dry_run).map_err(doing("remove what is not needed"))?;
+    let freed =
+        store.collect_reporting(&kept, args.dry_run, &output).map_err(doing("remove what is not needed"))?;
     if output.json {
         let number = |n: u64| Value::Number(i64::try_from(n).unwrap_or(i64::MAX));
         let (removed, bytes) = (number(freed.items), number(freed.bytes));
@@ -120,10 +133,32 @@ fn other(root: &Path, store: &Arc<Store>) -> Result<Engine> {
     Ok(engine)
 }
 
-/// Adds what the tree of `engine` needs.
-fn keep(engine: &Engine, kept: &mut Kept) -> Result<()> {
+/// Adds what the tree of `engine` needs; gives whether all of its definitions could be read.
+fn keep(engine: &Engine, kept: &mut Kept, output: Output) -> Result<bool> {
     kept.roots.extend(engine.roots().map_err(|error| session::failure(&error))?);
     let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
     kept.logs.extend(names.map(Name::flat));
+    let readable = graph::sound(&engine.tree);
+    let stuck =
+        engine.tree.packages.keys().filter(|name| !name.is_test() && readable.binary_search(name).is_err());
+    let stuck = stuck.map(|name| format!("{name} needs a package that is missing or cannot be read"));
+    let mut problems: Vec<String> = engine.tree.problems().map(ToString::to_string).collect();
+    problems.extend(stuck.take(3));
+    for problem in &problems {
+        output.note(&format!(
+            "Keeping the work of an unreadable definition: {}",
+            problem.lines().next().unwrap_or_default()
+        ));
+    }
+    if !problems.is_empty() {
+        keep_unreadable(&engine.store, &readable, kept)?;
+    }
+    Ok(problems.is_empty())
+}
+
+/// Adds all sources, and every image of a package that is not among `readable`, however old.
+fn keep_unreadable(store: &Store, readable: &[Name], kept: &mut Kept) -> Result<()> {
+    kept.roots.extend(roots_except(store, readable).map_err(|error| session::failure(&error))?);
+    kept.all_sources = true;
     Ok(())
 }

@@ -4,6 +4,7 @@ mod from_layout;
 mod key;
 mod policy;
 mod pull;
+mod receive;
 mod setup;
 mod sign;
 mod verify;
@@ -23,8 +24,7 @@ use cairn_core::digests::Digests;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use cairn_trust::folder::Trust;
-use cairn_trust::judge::Judge;
-use cairn_trust::subject::{self, Subject};
+use cairn_trust::gate::Gate;
 use cairn_trust::trust_state::StateFile;
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt;
@@ -36,7 +36,7 @@ pub struct Context {
     pub project: Project,
     pub store: Store,
     pub tree: Tree,
-    pub subjects: Vec<Subject>,
+    pub digests: Digests,
     pub state: StateFile,
 }
 
@@ -46,12 +46,11 @@ impl Context {
         let store = project::store(global)?;
         let tree = session::tree(&project, &store)?;
         let digests = Digests::load(&project.digests()).map_err(doing("read digests/"))?;
-        let subjects = subject::all(&tree, &digests)?;
-        Ok(Context { state: state_file(global, &store), project, store, tree, subjects })
+        Ok(Context { state: state_file(global, &store), project, store, tree, digests })
     }
 
-    pub fn judge(&self) -> Result<Judge> {
-        Judge::open_with(&self.project.root, &self.state, now()?)
+    pub fn gate(&self) -> Result<Gate> {
+        Gate::open(&self.project.root, &self.tree, &self.digests, &self.state, now()?)
     }
 
     fn names(&self, texts: &[String]) -> Result<Vec<Name>> {

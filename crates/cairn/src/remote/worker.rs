@@ -41,6 +41,13 @@ pub const DAMAGED: &str = "the server gave other files than it got";
 pub fn run(args: &Worker) -> Result<()> {
     let here = std::env::current_dir().map_err(doing("find this folder"))?;
     let work = place(&here)?;
+    let built = build(args, &here, &work);
+    // Servers look for outputs only, but not all of them clean up soon.
+    let _ = cairn_core::store::remove_all(&work);
+    built
+}
+
+fn build(args: &Worker, here: &Path, work: &Path) -> Result<()> {
     let name: Name =
         args.name.parse().map_err(|_| Failure::usage(format!("{} is not a package", args.name)))?;
     let packages = work.join(PACKAGES);
@@ -58,7 +65,7 @@ pub fn run(args: &Worker) -> Result<()> {
     let mut images = BTreeMap::new();
     for line in needs.lines() {
         let record = BuildRecord::decode(line.as_bytes()).ok_or_else(|| Failure::failed(DAMAGED))?;
-        layout::import(&store, &here, &record.image).map_err(|e| Failure::failed(DAMAGED).because(&e))?;
+        layout::import(&store, here, &record.image).map_err(|e| Failure::failed(DAMAGED).because(&e))?;
         images.insert(record.name.clone(), record.image);
         engine.imported.insert(record.name.clone(), record);
     }
@@ -79,9 +86,6 @@ pub fn run(args: &Worker) -> Result<()> {
         }
     }
     fs::write(out.join(RECORD), record.encode()).map_err(failed())?;
-    drop(engine);
-    // Servers look for outputs only, but not all of them clean up soon.
-    let _ = fs::remove_dir_all(work);
     Ok(())
 }
 

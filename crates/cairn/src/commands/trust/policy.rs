@@ -23,7 +23,7 @@ pub fn run(global: &Global, command: &PolicyCommand, output: Output) -> Result<(
         }
         PolicyCommand::Export { dir, mirrors } => {
             let context = Context::open(global)?;
-            export::run(&context.judge()?, &context.subjects, dir, mirrors, &output)
+            export::run(&context.gate()?, dir, mirrors, &output)
         }
     }
 }

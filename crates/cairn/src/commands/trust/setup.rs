@@ -48,6 +48,10 @@ pub fn run(global: &Global, project: &Project, args: &Setup, output: Output) -> 
     println!("root {newest} is in force for {}", joined.join(", "));
     output.note("Commit trust/. Then build, and vouch for what you built:");
     output.note(&format!("    cairn build core/zlib && cairn sign --as {me}"));
+    output.note(
+        "An image, and each one below it, also needs a proposal, another person's review and a snapshot:",
+    );
+    output.note("    cairn sign --propose NAME;  cairn sign --review NAME;  cairn sign --snapshot");
     Ok(())
 }
 

@@ -17,8 +17,9 @@ use cairn_trust::subject::{self, Subject};
 pub fn run(global: &Global, args: &Sign, output: Output) -> Result<()> {
     let context = Context::open(global)?;
     let (root, now) = (&context.project.root, now()?);
-    let trust = context.state.load_trust(root, now)?;
-    let person = person(&trust, args)?;
+    let gate = context.gate()?;
+    let trust = &gate.judge()?.trust;
+    let person = person(trust, args)?;
     let signed = |subject: &Subject, kind: &str| {
         if !output.json {
             println!("{} {kind} {}", subject.name, person.id);
@@ -26,21 +27,22 @@ pub fn run(global: &Global, args: &Sign, output: Output) -> Result<()> {
     };
     let mut session = Session {
         root,
-        trust: &trust,
+        trust,
         store: &context.store,
         signer: Signer::find(person, args.ssh_key.as_deref(), &root.join("trust"), &trust.policy, now)?,
         output: &output,
         signed: &signed,
-        subjects: &context.subjects,
+        gate: &gate,
+        sound_inputs: Default::default(),
         now,
         in_toto: args.in_toto,
         written: 0,
     };
     let names = context.names(&args.packages.names)?;
     if args.what.snapshot {
-        println!("{}", session.snapshot(context.state.read()?)?);
+        println!("{}", session.snapshot(&context.tree, context.state.read()?)?);
     } else {
-        for subject in &subject::chosen(&context.subjects, &names)? {
+        for subject in &subject::chosen(gate.subjects(), &names)? {
             sign(&mut session, subject, &args.what, !names.is_empty())?;
         }
     }

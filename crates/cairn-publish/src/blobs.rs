@@ -1,0 +1,127 @@
+//! Files named by their hash: copied from the store, checked, and repaired.
+
+use crate::folder::{Error, Folder, blob_path, source_path};
+use cairn_core::digest::{self, Digest};
+use cairn_core::image::{self, Image};
+use cairn_core::report::Report;
+use cairn_core::store::Store;
+use flate2::Compression;
+use flate2::read::GzDecoder;
+use flate2::write::GzEncoder;
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Read, Write};
+
+/// Keeps `blobs/` and `sources/` whole.
+pub struct Blobs<'a> {
+    pub folder: &'a Folder,
+    pub store: &'a Store,
+    pub report: &'a dyn Report,
+    /// Blobs that this run has hashed.
+    pub checked: BTreeSet<Digest>,
+}
+
+/// An image whose blobs are all in the folder.
+pub struct Stored {
+    pub image: Image,
+    pub manifest: Vec<u8>,
+    /// Bytes of all its blobs, and of their compressed copies.
+    pub size: u64,
+    pub packed: u64,
+}
+
+impl Stored {
+    pub fn blobs(&self) -> Vec<Digest> {
+        let layers = self.image.layers.iter().map(|layer| layer.digest);
+        layers.chain([self.image.config_digest, self.image.manifest]).collect()
+    }
+}
+
+impl Blobs<'_> {
+    /// Makes an image whole. Unless `thorough`, a layer of the right size is not hashed.
+    pub fn image(&mut self, digest: &Digest, thorough: bool) -> Result<Stored, Error> {
+        let manifest = self.document(digest)?;
+        let image = image::read(&manifest, &self.document(&image::config_of(&manifest)?)?)?;
+        for layer in &image.layers {
+            let (size, packed) = self.sizes(&layer.digest);
+            if thorough || size != layer.size || packed == 0 {
+                self.blob(&layer.digest)?;
+            }
+        }
+        let mut stored = Stored { image, manifest, size: 0, packed: 0 };
+        for (size, packed) in stored.blobs().iter().map(|blob| self.sizes(blob)) {
+            stored.size += size;
+            stored.packed += packed;
+        }
+        Ok(stored)
+    }
+
+    /// Puts a source into `sources/`, if the store has it; gives whether it is there.
+    pub fn source(&self, hash: &Digest) -> Result<bool, Error> {
+        let path = source_path(hash);
+        if has_hash(File::open(self.folder.path(&path)), hash) {
+            return Ok(true);
+        }
+        let Ok(source) = self.store.open_source(hash) else { return Ok(false) };
+        self.announce_repair(&path);
+        self.folder.write(&path, |file| copy(source, file, hash))?;
+        Ok(true)
+    }
+
+    fn document(&mut self, digest: &Digest) -> Result<Vec<u8>, Error> {
+        self.blob(digest)?;
+        fs::read(self.folder.path(&blob_path(digest))).map_err(Error::Read)
+    }
+
+    /// A blob and its compressed copy. Either one, or the store, restores the other.
+    fn blob(&mut self, digest: &Digest) -> Result<(), Error> {
+        if self.checked.contains(digest) {
+            return Ok(());
+        }
+        let (plain, packed) = (blob_path(digest), blob_path(digest) + ".gz");
+        let folder = self.folder;
+        let unpacked = || File::open(folder.path(&packed)).map(GzDecoder::new);
+        let packed_is_whole = has_hash(unpacked(), digest);
+        if !has_hash(File::open(folder.path(&plain)), digest) {
+            let source: Box<dyn Read> = match self.store.open_blob(digest) {
+                Ok(blob) => Box::new(blob),
+                Err(_) if packed_is_whole => Box::new(unpacked().map_err(Error::Read)?),
+                Err(_) => return Err(Error::Lost(*digest)),
+            };
+            self.announce_repair(&plain);
+            folder.write(&plain, |file| copy(source, file, digest))?;
+        }
+        if !packed_is_whole {
+            self.announce_repair(&packed);
+            folder.write(&packed, |file| {
+                let mut encoder = GzEncoder::new(file, Compression::best());
+                copy(File::open(folder.path(&plain))?, &mut encoder, digest)?;
+                encoder.finish().map(drop)
+            })?;
+        }
+        self.checked.insert(*digest);
+        Ok(())
+    }
+
+    fn sizes(&self, digest: &Digest) -> (u64, u64) {
+        let size = |path: String| fs::metadata(self.folder.path(&path)).map_or(0, |meta| meta.len());
+        (size(blob_path(digest)), size(blob_path(digest) + ".gz"))
+    }
+
+    fn announce_repair(&self, path: &str) {
+        if self.folder.path(path).exists() {
+            self.report.note(&format!("Repairing {path}"));
+        }
+    }
+}
+
+fn has_hash(source: io::Result<impl Read>, expected: &Digest) -> bool {
+    source.and_then(|source| copy(source, io::sink(), expected)).is_ok()
+}
+
+fn copy(from: impl Read, to: impl Write, expected: &Digest) -> io::Result<()> {
+    match digest::copy(from, to)? {
+        (got, _) if got == *expected => Ok(()),
+        (got, _) => Err(io::Error::other(format!("expected {expected}, got {got}"))),
+    }
+}

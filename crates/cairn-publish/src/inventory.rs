@@ -1,0 +1,78 @@
+//! What a published folder holds. It is read from the files that clients read, and each fact
+//! stands in more than one of them, so a damaged file loses nothing.
+
+use crate::folder::Folder;
+use cairn_core::digest::Digest;
+use cairn_core::json::Value;
+use cairn_core::layout;
+use cairn_core::tree::Name;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+
+/// All that is published of one package.
+#[derive(Debug, Default)]
+pub struct Holdings {
+    /// Its paths below `v2/`: one for each `--repository` that it was published with.
+    pub paths: BTreeSet<String>,
+    pub images: BTreeSet<Digest>,
+    pub tags: BTreeMap<String, Digest>,
+}
+
+pub type Inventory = BTreeMap<Name, Holdings>;
+
+/// `files` are all files of the folder. Of several paths, the tags of the one with `prefix` count.
+pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventory {
+    let mut inventory = Inventory::new();
+    let index = folder.json("index.json").unwrap_or(Value::Null);
+    for (name, tag, image) in
+        index.get("manifests").and_then(Value::as_array).unwrap_or_default().iter().filter_map(tagged)
+    {
+        let holdings = inventory.entry(name).or_default();
+        holdings.images.insert(image);
+        holdings.tags.insert(tag, image);
+    }
+    let mut tags = Vec::new();
+    for file in files {
+        if let Some((name, path, image)) = split(file, "extensions/v2/", "/signatures") {
+            let holdings = inventory.entry(name).or_default();
+            holdings.paths.insert(path.to_owned());
+            holdings.images.extend(image.parse::<Digest>().ok());
+        } else if let Some((name, path, reference)) = split(file, "v2/", "/manifests") {
+            let reference = reference.strip_suffix(".manifest").unwrap_or(reference);
+            let bytes = fs::read(folder.path(file)).unwrap_or_default();
+            let (image, holdings) = (Digest::of(&bytes), inventory.entry(name.clone()).or_default());
+            holdings.paths.insert(path.to_owned());
+            if layout::tag(reference) == reference {
+                tags.push((path == format!("{prefix}{name}"), name, reference, image));
+            } else if reference == image.to_string()
+                && Value::parse(&bytes).is_ok_and(|manifest| manifest.get("subject").is_none())
+            {
+                holdings.images.insert(image);
+            }
+        }
+    }
+    // `TAG.manifest` is written first and read last, so it decides after an interrupted run.
+    tags.sort_by_key(|(is_ours, ..)| *is_ours);
+    for (_, name, tag, image) in tags {
+        let holdings = inventory.entry(name).or_default();
+        if holdings.images.contains(&image) {
+            holdings.tags.insert(tag.to_owned(), image);
+        }
+    }
+    inventory
+}
+
+/// An entry of `index.json`.
+fn tagged(entry: &Value) -> Option<(Name, String, Digest)> {
+    let reference = entry.get("annotations")?.get("org.opencontainers.image.ref.name")?.as_str()?;
+    let (name, tag) = reference.split_once(':')?;
+    Some((name.parse().ok()?, layout::tag(tag), entry.get("digest")?.as_str()?.parse().ok()?))
+}
+
+/// The package, PATH and LAST of `{top}PATH{kind}/LAST`.
+fn split<'a>(file: &'a str, top: &str, kind: &str) -> Option<(Name, &'a str, &'a str)> {
+    let (directory, last) = file.strip_prefix(top)?.rsplit_once('/')?;
+    let path = directory.strip_suffix(kind)?;
+    let start = path.rmatch_indices('/').nth(1).map_or(0, |(at, _)| at + 1);
+    Some((path[start..].parse().ok()?, path, last))
+}

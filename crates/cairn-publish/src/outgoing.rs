@@ -1,0 +1,83 @@
+//! What may leave this machine: images that are here, are the recorded ones, and pass the gate.
+
+use cairn_build::Engine;
+use cairn_build::record::BuildRecord;
+use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::layout;
+use cairn_core::tree::Name;
+use cairn_trust::gate::{Accept, Gate, Permit};
+
+/// An image in the store, and the permit for exactly that image.
+pub struct Outgoing<'a> {
+    pub(crate) permit: Permit<'a>,
+    pub(crate) record: BuildRecord,
+}
+
+impl Outgoing<'_> {
+    pub fn record(&self) -> &BuildRecord {
+        &self.record
+    }
+
+    /// The version's tag, and `latest`.
+    pub fn tags(&self) -> Vec<String> {
+        let mut tags = vec![layout::tag(&self.record.version), "latest".to_owned()];
+        tags.dedup();
+        tags
+    }
+}
+
+/// The packages that were asked for, sorted by what becomes of them.
+#[derive(Default)]
+pub struct Selection<'a> {
+    pub outgoing: Vec<Outgoing<'a>>,
+    pub held_back: Vec<(Name, Failure)>,
+    /// Not built here.
+    pub missing: Vec<Name>,
+}
+
+pub fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name]) -> Result<Selection<'a>> {
+    let built = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
+    let mut selection = Selection::default();
+    for name in targets {
+        match built.get(name).map(|built| admit(gate, &built.record)) {
+            Some(Ok(outgoing)) => selection.outgoing.push(outgoing),
+            Some(Err(why)) => selection.held_back.push((name.clone(), why)),
+            None => selection.missing.push(name.clone()),
+        }
+    }
+    Ok(selection)
+}
+
+fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
+    let name = &record.name;
+    match gate.recorded().get(name) {
+        None => Err(Failure::new(Kind::Untrusted, format!("{name} has no line in digests/"))
+            .hint(format!("cairn build --update {name}"))),
+        Some(recorded) if *recorded != record.image => {
+            Err(Failure::new(Kind::Differs, format!("{name} differs from digests/"))
+                .cause(format!("expected {recorded}, got {}", record.image))
+                .hint(format!("cairn reproduce {name}")))
+        }
+        Some(_) => {
+            let permit = gate
+                .permit(name, Accept::Unsigned)
+                .map_err(|why| why.hint(format!("cairn verify {name}")))?;
+            Ok(Outgoing { permit, record: record.clone() })
+        }
+    }
+}
+
+impl Selection<'_> {
+    /// Fails unless every package is going out.
+    pub fn require_all(&self) -> Result<()> {
+        if let Some((_, why)) = self.held_back.first() {
+            return Err(why.clone());
+        }
+        if self.missing.is_empty() {
+            return Ok(());
+        }
+        let missing: Vec<&str> = self.missing.iter().map(Name::as_str).collect();
+        Err(Failure::failed(format!("not built here: {}", missing.join(", ")))
+            .hint(format!("cairn build {}", missing.join(" "))))
+    }
+}

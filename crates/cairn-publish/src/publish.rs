@@ -1,0 +1,253 @@
+//! Publishing adds and repairs. Every image in the folder is judged again, whoever put it there.
+
+mod state;
+
+use crate::advisories::{self, Scanned};
+use crate::blobs::{Blobs, Stored};
+use crate::catalogue::{self, Entry, Site};
+use crate::folder::{Error, Folder};
+use crate::inventory::{self, Holdings};
+use crate::metadata::{self, Metadata};
+use crate::outgoing::Outgoing;
+use crate::repository::Repository;
+use crate::{contents, referrer, registry};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, doing};
+use cairn_core::json::Value;
+use cairn_core::report::Report;
+use cairn_core::store::Store;
+use cairn_core::tree::{Name, Tree};
+use cairn_trust::gate::Gate;
+use state::State;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::process::Command;
+
+/// What to publish, and from where.
+pub struct Request<'a> {
+    /// The directory with `packages/`.
+    pub root: &'a Path,
+    pub tree: &'a Tree,
+    pub store: &'a Store,
+    pub gate: &'a Gate,
+    pub outgoing: &'a [Outgoing<'a>],
+    /// The archives that those images are compiled from.
+    pub sources: Vec<Digest>,
+    /// By package: the unreadable bytes that it rests on.
+    pub opaque: BTreeMap<Name, Vec<String>>,
+    /// `None`: as the last time.
+    pub repository: Option<Repository>,
+    /// Hashes the layers of all published packages, not only those of the outgoing ones.
+    pub check_all: bool,
+    pub report: &'a dyn Report,
+}
+
+/// What the folder holds afterwards.
+#[derive(Default)]
+pub struct Summary {
+    pub images: usize,
+    /// Their compressed bytes.
+    pub packed: u64,
+    /// Sources that neither the folder nor the store has.
+    pub absent_sources: usize,
+    /// Images that could not be repaired, each with the reason.
+    pub damaged: Vec<String>,
+}
+
+/// Publishes into `dir`.
+pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
+    let failed = || doing::<Error>(format!("publish to {}", dir.display()));
+    let folder = Folder::open(dir).map_err(failed())?;
+    let mut state = State::read(&folder);
+    state.advance(request.gate)?;
+    state.repository = request.repository.clone().or(state.repository);
+    let (commit, day) = commit(request.root).unwrap_or((String::new(), "1970-01-01T00:00:00Z".to_owned()));
+    let run = Run {
+        request,
+        folder: &folder,
+        site: Site { repository: state.place(), state: commit, has_signers: request.gate.judge().is_ok() },
+        blobs: Blobs {
+            folder: &folder,
+            store: request.store,
+            report: request.report,
+            checked: BTreeSet::new(),
+        },
+        index: Vec::new(),
+        entries: Vec::new(),
+        scanned: Vec::new(),
+        summary: Summary::default(),
+    };
+    run.all(&state, &day).map_err(failed())
+}
+
+/// One run, and what it collects for the files that list everything.
+struct Run<'a> {
+    request: &'a Request<'a>,
+    folder: &'a Folder,
+    site: Site,
+    blobs: Blobs<'a>,
+    index: Vec<Value>,
+    entries: Vec<Entry>,
+    scanned: Vec<Scanned>,
+    summary: Summary,
+}
+
+impl Run<'_> {
+    fn all(mut self, state: &State, day: &str) -> Result<Summary, Error> {
+        let (folder, request) = (self.folder, self.request);
+        let prefix = state.repository.as_ref().map(Repository::prefix).unwrap_or_default();
+        let mut inventory = inventory::read(folder, &folder.sweep()?, &prefix);
+        state.write(folder)?;
+        // Votes are taken back first, so that no later failure leaves them in place.
+        for (name, holdings) in &inventory {
+            holdings.images.iter().try_for_each(|image| self.votes(name, holdings, image))?;
+        }
+        for hash in &request.sources {
+            self.summary.absent_sources += usize::from(!self.blobs.source(hash)?);
+        }
+        let outgoing: BTreeMap<&Name, &Outgoing<'_>> =
+            request.outgoing.iter().map(|one| (&one.record.name, one)).collect();
+        for (name, one) in &outgoing {
+            let holdings = inventory.entry((*name).clone()).or_default();
+            holdings.images.insert(one.permit.image());
+            holdings.tags.extend(one.tags().into_iter().map(|tag| (tag, one.permit.image())));
+        }
+        let total = inventory.len();
+        for (done, (name, holdings)) in inventory.iter_mut().enumerate() {
+            let new = outgoing.get(name).copied();
+            if new.is_some() || request.check_all {
+                request.report.note(&format!("[{}/{total}] {name}", done + 1));
+            }
+            if new.is_some() || holdings.paths.is_empty() {
+                holdings.paths.insert(format!("{prefix}{name}"));
+            }
+            self.package(name, holdings, new)?;
+        }
+        folder.sync()?;
+        advisories::write(folder, &self.site.repository, day, &self.scanned)?;
+        catalogue::write(folder, &self.site, &self.entries)?;
+        registry::top(folder, self.index)?;
+        folder.sync()?;
+        Ok(self.summary)
+    }
+
+    fn votes(&self, name: &Name, holdings: &Holdings, image: &Digest) -> Result<(), Error> {
+        let gate = self.request.gate;
+        let verdict = gate.verdict_on(name, *image);
+        // Between two snapshots nothing is trusted. That alone is no reason to lock clients out.
+        if gate.judge().is_ok_and(|judge| judge.snapshot().is_err()) && !verdict.status().is_rejected() {
+            return Ok(());
+        }
+        let keeps = verdict.status().keeps_votes();
+        let votes: &[Vec<u8>] = if keeps { &verdict.votes } else { &[] };
+        for path in &holdings.paths {
+            if registry::votes(self.folder, path, image, votes)? && !keeps && self.site.has_signers {
+                self.request.report.note(&format!("{path}@{image} loses its votes: {}", verdict.summary()));
+            }
+        }
+        Ok(())
+    }
+
+    fn package(&mut self, name: &Name, holdings: &Holdings, new: Option<&Outgoing<'_>>) -> Result<(), Error> {
+        let thorough = self.request.check_all || new.is_some();
+        for image in &holdings.images {
+            let new = new.filter(|new| new.permit.image() == *image);
+            match self.blobs.image(image, thorough) {
+                Err(error @ (Error::Lost(_) | Error::Image(_))) if new.is_none() => {
+                    self.summary.damaged.push(format!("{name}@{image}: {error}"));
+                }
+                stored => self.image(name, holdings, &stored?, new)?,
+            }
+        }
+        holdings
+            .paths
+            .iter()
+            .try_for_each(|path| registry::tag_list(self.folder, path, holdings.tags.keys().cloned()))
+    }
+
+    /// Writes all that names an image, each kind after what it names is on the disk.
+    fn image(
+        &mut self,
+        name: &Name,
+        holdings: &Holdings,
+        stored: &Stored,
+        new: Option<&Outgoing<'_>>,
+    ) -> Result<(), Error> {
+        let (folder, image) = (self.folder, stored.image.manifest);
+        let is_latest = holdings.tags.get("latest") == Some(&image);
+        holdings.paths.iter().try_for_each(|path| registry::attach(folder, path, stored))?;
+        folder.sync()?;
+        let metadata = self.metadata(name, stored, new, is_latest)?;
+        let verdict = self.request.gate.verdict_on(name, image);
+        let document = metadata.json(name, stored, &verdict);
+        folder.put(&metadata::path(name, &image), document.as_bytes())?;
+        self.votes(name, holdings, &image)?;
+        for path in &holdings.paths {
+            registry::manifest(folder, path, &image.to_string(), &stored.manifest)?;
+            // Provenance that cannot be written again stays as it is.
+            if metadata.definition.is_some() || folder.json(&format!("v2/{path}/referrers/{image}")).is_none()
+            {
+                referrer::publish(
+                    folder,
+                    path,
+                    (&image, stored.manifest.len()),
+                    &metadata.referrers(name, &image),
+                )?;
+            }
+        }
+        folder.sync()?;
+        for (tag, _) in holdings.tags.iter().filter(|(_, tagged)| **tagged == image) {
+            holdings.paths.iter().try_for_each(|path| registry::tag(folder, path, tag, stored))?;
+            self.index.push(registry::index_entry(name, tag, stored));
+        }
+        if is_latest {
+            folder.put(&format!("{name}/image.json"), document.as_bytes())?;
+            self.entries.push(metadata.entry(folder, name, stored, verdict));
+        }
+        self.scanned.push(Scanned { name: name.clone(), image, components: metadata.components() });
+        self.summary.images += 1;
+        self.summary.packed += stored.packed;
+        Ok(())
+    }
+
+    /// What the folder knows of an image, brought up to date from its layers and the tree.
+    fn metadata(
+        &self,
+        name: &Name,
+        stored: &Stored,
+        new: Option<&Outgoing<'_>>,
+        is_latest: bool,
+    ) -> Result<Metadata, Error> {
+        let (request, image) = (self.request, stored.image.manifest);
+        let kept = Metadata::read(self.folder, name, &image);
+        let read_layers = kept.is_none() || new.is_some() || request.check_all;
+        let mut metadata = kept.unwrap_or_default();
+        if read_layers {
+            let contents = contents::read(self.folder, &stored.image)?;
+            metadata.set_contents(&contents);
+            if is_latest {
+                catalogue::files(self.folder, &self.site, name, &contents.files)?;
+            }
+        }
+        // The tree's definition may have been edited since this image was built.
+        if let Some(subject) = request.gate.subject(name)
+            && (new.is_some() || metadata.definition == Some(subject.definition))
+        {
+            let opaque = request.opaque.get(name).cloned().unwrap_or_default();
+            metadata.describe(&request.tree.packages[name], subject.definition, opaque);
+        }
+        if let Some(new) = new.filter(|_| metadata.engine.is_empty()) {
+            metadata.engine.clone_from(&new.record.engine);
+        }
+        Ok(metadata)
+    }
+}
+
+/// The tree's commit and its time in UTC; `None` if it is no clone with git there.
+fn commit(root: &Path) -> Option<(String, String)> {
+    let mut git = Command::new("git");
+    git.arg("-C").arg(root).args(["log", "-1", "--abbrev=12", "--date=format-local:%Y-%m-%dT%H:%M:%SZ"]);
+    let said = git.args(["--format=%h %cd"]).env("TZ", "UTC").output().ok()?;
+    let said = String::from_utf8(said.stdout).ok()?;
+    said.trim().split_once(' ').map(|(commit, time)| (commit.to_owned(), time.to_owned()))
+}

@@ -1,0 +1,56 @@
+//! `published.json`: what a folder remembers of earlier runs.
+
+use crate::folder::{Error, Folder};
+use crate::repository::Repository;
+use cairn_core::failure::{Failure, Kind, doing};
+use cairn_core::json::Value;
+use cairn_trust::folder::numbered;
+use cairn_trust::gate::Gate;
+
+const FILE: &str = "published.json";
+
+pub struct State {
+    pub repository: Option<Repository>,
+    /// The newest snapshot that it was published with; 0 if none.
+    pub snapshot: i64,
+}
+
+impl State {
+    pub fn read(folder: &Folder) -> State {
+        let kept = folder.json(FILE).unwrap_or(Value::Null);
+        State {
+            repository: kept
+                .get("repository")
+                .and_then(Value::as_str)
+                .and_then(|text| Repository::parse(text).ok()),
+            snapshot: kept.get("snapshot").and_then(Value::as_number).unwrap_or(0),
+        }
+    }
+
+    /// Moves on to the tree's snapshot. An older clone is refused: it would move tags back.
+    pub fn advance(&mut self, gate: &Gate) -> Result<(), Failure> {
+        let judge = gate.judge().ok();
+        let numbers = judge.map(|judge| numbered(&judge.tree.join("snapshots"))).transpose();
+        let newest = numbers.map_err(doing("read snapshots/"))?.and_then(|mut all| all.pop()).unwrap_or(0);
+        if newest < self.snapshot {
+            let what =
+                format!("this directory was published with snapshot {}, which the tree lacks", self.snapshot);
+            return Err(Failure::new(Kind::Untrusted, what).hint("git pull"));
+        }
+        if judge.is_some_and(|judge| judge.snapshot().is_ok()) {
+            self.snapshot = newest;
+        }
+        Ok(())
+    }
+
+    /// `HOST/PATH`, or nothing if nobody has said it.
+    pub fn place(&self) -> String {
+        self.repository.as_ref().map(|repository| repository.place.clone()).unwrap_or_default()
+    }
+
+    pub fn write(&self, folder: &Folder) -> Result<(), Error> {
+        let state =
+            Value::object([("repository", Value::from(self.place())), ("snapshot", self.snapshot.into())]);
+        folder.put(FILE, state.compact().as_bytes()).map(drop)
+    }
+}

@@ -1,0 +1,236 @@
+//! The one gate: an image is trusted only if every image that it was built from is.
+//!
+//! `cairn verify`, the catalogue and the exported policy show a [`Verdict`]. `pull`,
+//! `--from-layout`, `publish` and `push` need a [`Permit`].
+
+mod older;
+
+use crate::folder::FolderError;
+use crate::judge::Judge;
+use crate::quorum::Question;
+use crate::roots::Unaccepted;
+use crate::subject::{self, Subject};
+use crate::trust_state::{StateFile, TrustState};
+use crate::verdict::{Status, Verdict};
+use cairn_core::digest::Digest;
+use cairn_core::digests::Digests;
+use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::tree::{Name, Tree};
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::path::Path;
+use std::rc::Rc;
+
+/// What every verdict says in a tree without signers.
+pub const NO_SIGNERS: &str = "nobody has signed: this tree has no signers";
+
+/// Judges the images of one tree, each at most once.
+pub struct Gate {
+    /// An error: the tree has no signers.
+    judge: Result<Judge>,
+    /// In build order.
+    subjects: Vec<Subject>,
+    places: BTreeMap<Name, usize>,
+    /// What `digests/` records for the packages of the tree.
+    recorded: BTreeMap<Name, Digest>,
+    /// For each package that is not a subject, an input that has no line in `digests/`.
+    unrecorded_input: BTreeMap<Name, Name>,
+    current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
+    older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
+    versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
+    whole_snapshots: RefCell<BTreeMap<i64, bool>>,
+}
+
+/// What a command accepts. None accepts an objection, an expired snapshot or a rollback.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Accept {
+    Trusted,
+    /// Also the recorded images of a tree without signers.
+    Unsigned,
+    /// Also images that only lack signatures.
+    Unvouched,
+}
+
+/// Proof that the recorded image of a package passed the gate.
+#[derive(Debug)]
+pub struct Permit<'a> {
+    subject: &'a Subject,
+    image: Digest,
+    verdict: Rc<Verdict>,
+}
+
+impl Permit<'_> {
+    pub fn subject(&self) -> &Subject {
+        self.subject
+    }
+
+    pub fn image(&self) -> Digest {
+        self.image
+    }
+
+    pub fn verdict(&self) -> &Verdict {
+        &self.verdict
+    }
+}
+
+impl Gate {
+    /// Reads the trusted files below `root`, and remembers in `state` what was accepted.
+    pub fn open(root: &Path, tree: &Tree, digests: &Digests, state: &StateFile, now: i64) -> Result<Gate> {
+        let known = state.read()?;
+        let judge = match Judge::open(root, known.root, known.snapshot, now) {
+            Ok(judge) => {
+                let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
+                let accepted = TrustState { root: Some(judge.trust.known), snapshot };
+                if accepted != known {
+                    state.keep(accepted)?;
+                }
+                Ok(judge)
+            }
+            Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
+                Err(Failure::from(&error))
+            }
+            Err(FolderError::NoRoot) => {
+                return Err(Failure::new(
+                    Kind::Untrusted,
+                    "trust/ has no root document, but one was seen here before",
+                )
+                .cause(format!("{} remembers it", state.file.display()))
+                .hint("git checkout -- trust    # for another project, use a CAIRN_HOME of its own"));
+            }
+            Err(error) => return Err(Failure::from(&error)),
+        };
+        let subjects = subject::all(tree, digests)?;
+        let names = tree.packages.keys().chain(tree.broken.keys());
+        let unrecorded = tree.packages.values().filter_map(|package| {
+            let input = package.dependencies().into_iter().find(|input| digests.get(input).is_none())?;
+            Some((package.name.clone(), input.clone()))
+        });
+        Ok(Gate {
+            unrecorded_input: unrecorded.collect(),
+            judge,
+            places: subjects.iter().map(|subject| subject.name.clone()).zip(0..).collect(),
+            subjects,
+            recorded: names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect(),
+            current: RefCell::default(),
+            older: RefCell::default(),
+            versions: RefCell::default(),
+            whole_snapshots: RefCell::default(),
+        })
+    }
+
+    /// The trusted files. Fails in a tree without signers.
+    pub fn judge(&self) -> Result<&Judge> {
+        self.judge.as_ref().map_err(Failure::clone)
+    }
+
+    /// Every package whose inputs are all recorded, in build order.
+    pub fn subjects(&self) -> &[Subject] {
+        &self.subjects
+    }
+
+    pub fn subject(&self, name: &Name) -> Option<&Subject> {
+        self.places.get(name).map(|place| &self.subjects[*place])
+    }
+
+    /// What `digests/` records for the packages of the tree.
+    pub fn recorded(&self) -> &BTreeMap<Name, Digest> {
+        &self.recorded
+    }
+
+    /// Lets the recorded image of a package pass, or gives every reason why not.
+    pub fn permit(&self, name: &Name, accept: Accept) -> Result<Permit<'_>> {
+        let verdict = self.verdict(name);
+        let passes = match verdict.status() {
+            Status::Trusted => true,
+            Status::Unsigned => accept != Accept::Trusted,
+            Status::Unvouched => accept == Accept::Unvouched,
+            _ => false,
+        };
+        match self.subject(name).zip(self.recorded.get(name)) {
+            Some((subject, image)) if passes => Ok(Permit { subject, image: *image, verdict }),
+            _ => {
+                let failure = Failure::new(Kind::Untrusted, format!("{name} is not trusted"));
+                Err(verdict.reasons.iter().chain(&verdict.ignored).fold(failure, Failure::cause))
+            }
+        }
+    }
+
+    /// The verdict on the recorded image of a package, as the tree defines it now.
+    pub fn verdict(&self, name: &Name) -> Rc<Verdict> {
+        cached(&self.current, name.clone(), || self.judge_current(name))
+    }
+
+    /// The verdict on any image under a package's name, recorded or not.
+    pub fn verdict_on(&self, name: &Name, image: Digest) -> Rc<Verdict> {
+        let current = (self.recorded.get(name) == Some(&image)).then(|| self.verdict(name));
+        if let Some(current) = &current
+            && (current.is_trusted() || current.status().is_rejected())
+        {
+            return current.clone();
+        }
+        // The same image may have been trusted under an earlier definition.
+        let older = cached(&self.older, (name.clone(), image), || self.judge_older(name, image));
+        current.filter(|_| !older.status().keeps_votes() && !older.status().is_rejected()).unwrap_or(older)
+    }
+
+    fn judge_current(&self, name: &Name) -> Verdict {
+        let Some(image) = self.recorded.get(name) else {
+            return Verdict::new(Status::Refused, ["digests/ records no image for it".to_owned()]);
+        };
+        let Some(subject) = self.subject(name) else {
+            let why = match self.unrecorded_input.get(name) {
+                Some(input) => format!("it is built from {input}, for which digests/ records no image"),
+                None => "its definition cannot be read".to_owned(),
+            };
+            return Verdict::new(Status::Refused, [why]);
+        };
+        let Ok(judge) = &self.judge else { return Verdict::new(Status::Unsigned, [NO_SIGNERS.to_owned()]) };
+        let question = subject.question(*image, judge.now);
+        let mut verdict = judge.judge(&question);
+        if verdict.status() == Status::Unvouched {
+            self.check_past(judge, &question, &mut verdict);
+        }
+        inherit_worst(&mut verdict, &subject.needs, |name, _| self.verdict(name));
+        verdict
+    }
+}
+
+/// There is no root document, or the first one is still being signed and nothing else has been.
+fn has_no_signers(root: &Path, error: &FolderError) -> bool {
+    match error {
+        FolderError::NoRoot => true,
+        FolderError::Root { version: 1, source: Unaccepted::TooFew { .. } } => {
+            !root.join("signatures").exists() && !root.join("snapshots").exists()
+        }
+        _ => false,
+    }
+}
+
+/// Makes a verdict no better than the worst of its inputs.
+fn inherit_worst(
+    verdict: &mut Verdict,
+    inputs: &BTreeMap<Name, Digest>,
+    judge: impl Fn(&Name, Digest) -> Rc<Verdict>,
+) {
+    let judged = inputs.iter().map(|(name, image)| (name, *image, judge(name, *image)));
+    if let Some((name, image, worst)) = judged.max_by_key(|(_, _, input)| input.status())
+        && !worst.status().keeps_votes()
+    {
+        verdict.inherit(name, image, &worst);
+    }
+}
+
+/// Judges once. Meanwhile the answer is the default, so images that name each other are refused.
+fn cached<K: Ord + Clone>(
+    cache: &RefCell<BTreeMap<K, Rc<Verdict>>>,
+    key: K,
+    judge: impl FnOnce() -> Verdict,
+) -> Rc<Verdict> {
+    if let Some(known) = cache.borrow().get(&key) {
+        return known.clone();
+    }
+    cache.borrow_mut().insert(key.clone(), Rc::default());
+    let verdict = Rc::new(judge());
+    cache.borrow_mut().insert(key, verdict.clone());
+    verdict
+}
