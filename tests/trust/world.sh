@@ -2,7 +2,7 @@
 # Throwaway people, each with a home, a store and keys of his own, around one tree.
 # Read by the scripts beside it; `here` is the repository.
 set -u
-cairn=$here/target/release/cairn
+cairn=${CAIRN:-$here/target/release/cairn}
 work=$(mktemp -d)
 passed=0 failed=0
 trap 'for p in "$work"/home/*; do GNUPGHOME=$p/gnupg gpgconf --kill all 2>/dev/null; done; [ -n "${registry-}" ] && kill "$registry" 2>/dev/null; rm -rf "$work"' EXIT
