@@ -30,11 +30,13 @@ impl Engine {
             return Err(ReproduceError::NotEmpty(home.to_owned()));
         }
         let store = Store::open(home)?;
-        for built in given {
-            copy_image(&self.store, &store, &built.record)?;
+        // There they were not built.
+        let copied = |built: &&Arc<Built>| BuildRecord { origin: Origin::Imported, ..built.record.clone() };
+        let records: Vec<BuildRecord> = given.iter().map(copied).collect();
+        for record in &records {
+            copy_image(&self.store, &store, record)?;
         }
-        let records: Vec<&BuildRecord> = given.iter().map(|built| &built.record).collect();
-        stand_alone(&store, &self.tree, &records)?;
+        stand_alone(&store, &self.tree, &records.iter().collect::<Vec<_>>())?;
         for name in names {
             for source in self.tree.packages[name].needs.sources.keys() {
                 copy_source(&self.store, &store, source)?;
@@ -51,7 +53,7 @@ impl Engine {
     }
 }
 
-/// Copies an image, every byte verified, and its record: there it was not built.
+/// Copies an image, every byte verified, and its record.
 fn copy_image(from: &Store, to: &Store, record: &BuildRecord) -> Result<(), ReproduceError> {
     let copy = |blob: &Digest| -> Result<(), ReproduceError> {
         let mut writer = to.blob_writer()?;
@@ -60,8 +62,7 @@ fn copy_image(from: &Store, to: &Store, record: &BuildRecord) -> Result<(), Repr
         Ok(())
     };
     [record.image, record.config].iter().chain(&record.layers).try_for_each(copy)?;
-    let record = BuildRecord { origin: Origin::Imported, ..record.clone() };
-    Ok(to.put_step(&BuildRecord::key(&record.definition), &record.encode())?)
+    Ok(record.save(to)?)
 }
 
 /// Copies a source if the first build needed it.
