@@ -104,7 +104,7 @@ class Directory(unittest.TestCase):
         (world.root / "ada/sources/sha256" / source).write_text("source")
         stage = f"FROM scratch AS fetch\nADD --checksum=sha256:{source} https://me:secret@upstream.example/a /\n"
         world.define(TOP, "1", stage, "COPY --from=fetch /a /\n")
-        world.cairn("ada", "build", "--offline", "--update")
+        self.assertNotIn("secret", world.cairn("ada", "build", "--offline", "--update"))
         world.publish()
         self.assertIn(b"https://upstream.example/a", contents(world)[f"{TOP}/index.html"])
         self.assertEqual([name for name, data in contents(world).items() if b"secret" in data], [])

@@ -300,7 +300,7 @@ impl<'a> Build<'a> {
             stage: self.stage_name(at.stage),
             index: self.index,
             total: self.total,
-            text: at.step.text.clone(),
+            text: cairn_core::text::redact(&at.step.text),
         }
     }
 
