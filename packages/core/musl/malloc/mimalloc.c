@@ -28,10 +28,20 @@ static void on_error(int error, void *unused)
 	if (error == EAGAIN) bad_pointer();
 }
 
-static inline mi_page_t *page_of(const void *block)
+// mimalloc notices a double free only if nothing came between and the thread still owns the page. So free writes a mark
+// into the block's second word, and allocation clears it. It depends on the page's random keys, so data cannot imitate it.
+#define MARK(block) (((uintptr_t *)(block))[1])
+
+static inline uintptr_t freed_mark(const mi_page_t *page, const void *block)
+{
+	unsigned __int128 product = (unsigned __int128)(page->keys[0] + (uintptr_t)block) * page->keys[1];
+	return product ^ product >> 64;
+}
+
+static inline mi_page_t *page_of(void *block)
 {
 	mi_page_t *page = mi_checked_ptr_page(block);
-	if (!page) bad_pointer();
+	if (!page || (uintptr_t)block % 16 || MARK(block) == freed_mark(page, block)) bad_pointer();
 	return page;
 }
 
@@ -51,7 +61,14 @@ static mi_decl_noinline mi_decl_cold void *fail(int error)
 	return 0;
 }
 
-// mimalloc aligns smaller blocks to 8 bytes only, and compilers assume 16.
+static inline void *unmarked(void *block)
+{
+	if (!block) return fail(ENOMEM);
+	MARK(block) = 0;
+	return block;
+}
+
+// A smaller block has no room for the mark. It would also be aligned to 8 bytes only, where compilers assume 16.
 static inline size_t at_least_16(size_t size)
 {
 	return size < 16 ? 16 : size;
@@ -77,13 +94,16 @@ static inline int ready(void)
 static void *default_malloc(size_t size)
 {
 	if (!ready()) return fail(ENOMEM);
-	return mi_theap_malloc(_mi_theap_default(), at_least_16(size)) ?: fail(ENOMEM);
+	return unmarked(mi_theap_malloc(_mi_theap_default(), at_least_16(size)));
 }
 PUBLIC void *malloc(size_t) __attribute__((alias("default_malloc")));
 
 PUBLIC void free(void *block)
 {
-	if (block) mi_free_nonnull(block, page_of(block), true);
+	if (!block) return;
+	mi_page_t *page = page_of(block);
+	MARK(block) = freed_mark(page, block);
+	mi_free_nonnull(block, page, true);
 }
 
 // The loader finds out at startup. A static program lacks the loader, of which __dls3 is a part.
@@ -120,7 +140,7 @@ PUBLIC void *aligned_alloc(size_t alignment, size_t size)
 	// The program's own free could not take the block back.
 	if (__malloc_replaced && !__aligned_alloc_replaced) return fail(ENOMEM);
 	if (!ready()) return fail(ENOMEM);
-	return mi_malloc_aligned(at_least_16(size), at_least_16(alignment)) ?: fail(ENOMEM);
+	return unmarked(mi_malloc_aligned(at_least_16(size), at_least_16(alignment)));
 }
 
 PUBLIC size_t malloc_usable_size(void *block)
