@@ -17,6 +17,7 @@
 // The page size is read at run time. Where it varies between kernels, the layout must have room for the largest.
 #ifndef PAGESIZE
 #define MI_OS_PROBABLE_PAGE_SIZE 65536
+#define MI_ARENA_SLICE_SHIFT 17
 #endif
 
 // Small programs stay small: 32 MiB of address space at first, and no request for huge pages. ALLOW_THP=0 would also
