@@ -76,7 +76,8 @@ def serialization(text: str) -> None:
     csv.DictWriter(table, rows[0]).writerows(rows)
     sum(int(row[0]) * float(row[3]) for row in csv.reader(io.StringIO(table.getvalue())))
     pprint.pformat(copy.deepcopy(rows[:300]))
-    tomllib.loads("".join("[row%d]\nshare = %.3f\n" % (row["id"], row["share"]) for row in rows[:500]))
+    section = "[row%d]\nshare = %.3f\n"
+    tomllib.loads("".join(section % (row["id"], row["share"]) for row in rows[:500]))
     for row in rows:
         day, _ = struct.unpack("<Id", struct.pack("<Id", row["id"], row["share"]))
         datetime.datetime.fromisoformat((datetime.datetime(2000, 1, 1) + datetime.timedelta(day)).isoformat())
