@@ -30,7 +30,7 @@ pub struct Site {
 }
 
 impl Site {
-    /// What a page without a verdict of its own says in a tree without signers.
+    /// What a page without a verdict says in a tree without signers.
     fn warning(&self) -> &'static str {
         if self.has_signers { "" } else { "<p class=\"verdict wait\">Nobody has signed these images.</p>\n" }
     }

@@ -134,7 +134,7 @@ impl Run<'_> {
     fn votes(&self, name: &Name, holdings: &Holdings, image: &Digest) -> Result<(), Error> {
         let gate = self.request.gate;
         let verdict = gate.verdict_on(name, *image);
-        // Between two snapshots nothing is trusted. That alone is no reason to lock clients out.
+        // Between two snapshots nothing is trusted. That alone must not lock clients out.
         if gate.judge().is_ok_and(|judge| judge.snapshot().is_err()) && !verdict.status().is_rejected() {
             return Ok(());
         }
@@ -243,7 +243,7 @@ impl Run<'_> {
     }
 }
 
-/// The tree's commit and its time in UTC; `None` if it is no clone with git there.
+/// The tree's commit and its time in UTC; `None` if it is not a clone or git is missing.
 fn commit(root: &Path) -> Option<(String, String)> {
     let mut git = Command::new("git");
     git.arg("-C").arg(root).args(["log", "-1", "--abbrev=12", "--date=format-local:%Y-%m-%dT%H:%M:%SZ"]);

@@ -59,7 +59,7 @@ fn disagreement(ours: &Use<'_>, theirs: &Use<'_>) -> Option<String> {
     (!may_differ).then(|| format!("{other} uses another version of this archive, {file}"))
 }
 
-/// Whether a package keeps a version of its own. One that is named after its branch, like `go-1.24`, does.
+/// Whether a package keeps its own version. One that is named after its branch, like `go-1.24`, does.
 /// So does `linux-headers`, or every fix in the kernel would rebuild what uses its headers.
 fn is_pinned(name: &Name) -> bool {
     let is_pin = |text: &str| text == "headers" || text.chars().all(|c| c.is_ascii_digit() || c == '.');
