@@ -21,12 +21,13 @@
 //! any moment leaves nothing half done outside `tmp/`. Blobs and sources are re-hashed
 //! when they are opened, records carry a checksum: a flipped byte is found before it
 //! is used. Trees cannot be checked that cheaply: they are compared with their sums by
-//! [`Store::verify`], and once when they are needed after a crash of the machine.
+//! [`Store::verify`], and once when they are needed after a crash of the machine or in a copy of the store.
 //!
 //! Several processes may use one store at once. [`Store::gc`] waits for all of them.
 
 mod access;
 mod blob;
+mod copied;
 mod dirty;
 mod gc;
 mod hashing;
@@ -117,11 +118,14 @@ pub struct Store {
 impl Store {
     /// Opens the store at `home`, making it if there is none.
     pub fn open(home: &Path) -> Result<Store> {
+        // Paths in the store are passed to processes with another working directory.
+        let home = &std::path::absolute(home).map_err(at("find", home))?;
         let writable = private::claim(home)?;
         let root = rustix::process::geteuid().is_root();
         check_mode(home, root)?;
         if writable {
             dirty::recover(home)?;
+            copied::detect(home)?;
         }
         let users = lock::acquire(&home.join("locks/store"), Lock::Shared)?;
         let dirty = dirty::Marker::new(home);

@@ -138,6 +138,11 @@ pub(super) fn open_trees(home: &Path) -> Result<()> {
     named(&Kind::Tree.things(home))?.iter().try_for_each(|(_, name)| mark(home, Kind::Tree, name, CHANGED))
 }
 
+/// Marks the trees of a store that was copied.
+pub(super) fn copied_trees(home: &Path) -> Result<()> {
+    named(&Kind::Tree.things(home))?.iter().try_for_each(|(_, name)| mark(home, Kind::Tree, name, ""))
+}
+
 /// Whether the tree `name` can be unpacked from a blob.
 fn is_layer(home: &Path, name: &str) -> bool {
     Kind::Blob.things(home).join(name).exists()
