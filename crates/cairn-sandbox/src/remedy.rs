@@ -98,7 +98,14 @@ fn refused(proc: bool, trace: bool, namespaces: bool) -> String {
     if setting_is("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", "1") && !is_root() {
         return "sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0".into();
     }
-    container()
+    if trace {
+        return format!(
+            "allow tracing: a system call filter or security module forbids process_vm_readv; {}",
+            container()
+        );
+    }
+    // A chroot into a mount point cannot be recognized from the inside.
+    if namespaces && !is_root() { format!("{}; {CHROOT}", container()) } else { container() }
 }
 
 /// Their filters, masks and missing capabilities forbid what a sandbox is made of.
