@@ -15,6 +15,7 @@ pub mod image;
 pub mod json;
 pub mod layout;
 pub mod name;
+pub mod parallel;
 mod path;
 pub mod plan;
 pub mod report;

@@ -27,7 +27,7 @@ use crate::image::Config;
 use crate::name::Name;
 
 pub use eval::{Needs, Source, needs, plan};
-pub use registry::Registry;
+pub use registry::{Entry, Registry};
 pub use stages::parse_image;
 
 /// The only platform there is, as stock engines call it.

@@ -8,8 +8,9 @@
 //! Container images come without lists, so the second is the first thing many see.
 
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
+use std::sync::OnceLock;
 
 /// Where Debian's apt package keeps the helper; it is not in `PATH`.
 pub(crate) const HELPER: &str = "/usr/lib/apt/apt-helper";
@@ -27,12 +28,13 @@ pub(crate) enum Archives {
     Other(Vec<String>),
 }
 
-/// Asks apt.
-///
-/// # Errors
-///
-/// apt's own.
-pub(crate) fn archives() -> io::Result<Archives> {
+/// Asks apt once, because that takes about a second.
+pub(crate) fn archives() -> &'static io::Result<Archives> {
+    static ARCHIVES: OnceLock<io::Result<Archives>> = OnceLock::new();
+    ARCHIVES.get_or_init(read_archives)
+}
+
+fn read_archives() -> io::Result<Archives> {
     if !Path::new(HELPER).exists() {
         return Ok(Archives::None);
     }
@@ -42,6 +44,12 @@ pub(crate) fn archives() -> io::Result<Archives> {
         return Ok(if bases.is_empty() { Archives::Other(Vec::new()) } else { Archives::Unread(bases) });
     }
     Ok(sorted(&known))
+}
+
+/// The value of a setting such as `Dir::State::lists/d`.
+pub(crate) fn path(setting: &str) -> io::Result<PathBuf> {
+    let line = run("apt-config", &["shell", "VALUE", setting])?;
+    Ok(line.trim().trim_start_matches("VALUE=").trim_matches('\'').into())
 }
 
 pub(crate) fn apt(arguments: &[&str]) -> io::Result<String> {
@@ -86,8 +94,13 @@ fn unread(uris: &str) -> Vec<String> {
 }
 
 fn security_last(mut bases: Vec<String>) -> Vec<String> {
-    bases.sort_by_key(|base| base.trim_end_matches('/').ends_with("-security"));
+    bases.sort_by_key(|base| is_security(base));
     bases
+}
+
+/// Whether a base URL, or the name of a list of mirrors, is that of the security archive.
+pub(crate) fn is_security(base: &str) -> bool {
+    base.trim_end_matches('/').rsplit('/').next().is_some_and(|last| last.contains("security"))
 }
 
 fn is_debian(os_release: &str) -> bool {

@@ -7,11 +7,11 @@
 //!    by the last part of the location; if the folder is an address, by the hash;
 //! 2. the location itself: an `http(s)` URL, or `${DEBIAN_MIRROR}/pool/…`, which the
 //!    machine's own apt resolves ([`debian`]), or that of another registry ([`clients`]);
-//! 3. the table `mirrors.tsv` ([`mirrors`]): more locations for the same hash, then archives
-//!    that keep what Debian's mirrors delete, then published folders.
+//! 3. the table `mirrors.tsv` ([`mirrors`]): more locations for the same hash, then published
+//!    directories, and last the snapshot archives, which limit their clients.
 //!
 //! Bytes are written to `NAME.part` beside the final name and hashed on the way. Only
-//! when the hash is right is the file synced and renamed; otherwise it is deleted and
+//! when the hash is right is the file renamed; otherwise it is deleted and
 //! the next place is tried. An interrupted HTTP download keeps its `.part` file and
 //! goes on from there next time. One writer per source is the caller's promise (the
 //! store's lock); a reader never sees a half-written file.
@@ -20,24 +20,30 @@ mod clients;
 pub mod debian;
 mod error;
 mod history;
+mod hosts;
 mod http;
 pub mod mirrors;
 mod proxy;
 mod public_address;
+mod registries;
 mod retry_after;
 #[cfg(feature = "https")]
 mod roots;
 
+use crate::snapshot;
 use cairn_core::digest::{self, Digest};
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
+use cairn_core::report::Report;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
-use clients::Found;
+pub use clients::cargo::{DEFAULT_SOURCE, resolve as resolve_crates};
+pub use clients::{client, has_client};
 pub use error::{Attempt, AttemptError, FetchError};
+pub use hosts::MAX_DOWNLOADS;
 use http::Named;
 pub use mirrors::Mirrors;
 
@@ -54,7 +60,7 @@ pub struct Progress {
 pub type OnProgress<'a> = &'a mut dyn FnMut(Progress);
 
 /// Knows the places; holds no state that could change a result.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Fetcher {
     /// The user's folders, searched first; one may be the address of a published one.
     pub folders: Vec<PathBuf>,
@@ -66,6 +72,12 @@ pub struct Fetcher {
     pub registries: BTreeMap<Registry, String>,
     /// The package tree, whose history has the sources below `${TREE_MIRROR}`.
     pub tree: PathBuf,
+    /// Hears once that downloads are going to be slow.
+    pub report: Option<Box<dyn Report + Send + Sync>>,
+    reported: OnceLock<()>,
+    apt_hosts: hosts::Hosts,
+    /// Where cargo's registry keeps its crates.
+    crate_template: OnceLock<Option<String>>,
     /// Made for the first download, since a build with nothing to fetch has no time for it.
     http: OnceLock<http::Client>,
 }
@@ -84,11 +96,30 @@ impl Fetcher {
         into: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), FetchError> {
+        self.fetch_also(location, &[], checksum, into, progress)
+    }
+
+    /// The same with `more` places, as if the table of mirrors had them.
+    pub(crate) fn fetch_also(
+        &self,
+        location: &str,
+        more: &[&str],
+        checksum: &Digest,
+        into: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), FetchError> {
         let part = part_path(into);
-        let mut attempts = Vec::new();
-        for place in self.places(location, checksum) {
+        let mut attempts: Vec<Attempt> = Vec::new();
+        for place in self.places(location, more, checksum) {
+            if place.is_snapshot() {
+                // The program without HTTPS fails here, and the whole one then asks upstream.
+                if attempts.iter().any(|attempt| matches!(attempt.error, AttemptError::NoHttps)) {
+                    break;
+                }
+                self.reported.get_or_init(|| self.announce_snapshots());
+            }
             match self.attempt(&place, checksum, &part, progress) {
-                Ok(()) => match publish(&part, into) {
+                Ok(()) => match fs::rename(&part, into) {
                     Ok(()) => return Ok(()),
                     Err(error) => attempts.push(Attempt { place: place.to_string(), error: error.into() }),
                 },
@@ -98,8 +129,35 @@ impl Fetcher {
         Err(FetchError { location: location.to_owned(), checksum: *checksum, attempts })
     }
 
+    /// Downloads a file whose SHA-256 is not known yet, from a registry or a URL that the user gave. Never used for a build.
+    pub fn unhashed(&self, location: &str, into: &Path) -> Result<(), AttemptError> {
+        self.unhashed_from(Place::parse(location, Named::ByUser), into)
+    }
+
+    /// The same for a location from a definition or a lock file, which must be public.
+    pub fn unhashed_public(&self, location: &str, into: &Path) -> Result<(), AttemptError> {
+        self.unhashed_from(Place::parse(location, Named::ByDefinition), into)
+    }
+
+    fn unhashed_from(&self, place: Place, into: &Path) -> Result<(), AttemptError> {
+        match place {
+            Place::Registry(registry, path) => self.registry(registry, &path, None, into, &mut |_| {}),
+            Place::Http(url, named) => self.http().download(&url, named, into, &mut |_| {}),
+            _ => Err(AttemptError::UnknownScheme),
+        }
+    }
+
+    fn announce_snapshots(&self) {
+        let Some(report) = &self.report else { return };
+        let advice = match debian::state(self.debian_mirror.as_deref(), false).ok {
+            true => "Your mirror lacks some files".to_owned(),
+            false => format!("For faster downloads, {}", debian::SET_MIRROR),
+        };
+        report.note(&format!("Downloading from Debian's snapshot archive, which is slow. {advice}."));
+    }
+
     /// Every place that may have a source, in order, each once.
-    fn places(&self, location: &str, checksum: &Digest) -> Vec<Place> {
+    fn places(&self, location: &str, more: &[&str], checksum: &Digest) -> Vec<Place> {
         let by_hash = |base: &str| format!("{}/{}", base.trim_end_matches('/'), checksum.hex());
         let mut places = Vec::new();
         for folder in &self.folders {
@@ -113,12 +171,13 @@ impl Fetcher {
             }
         }
         places.push(Place::parse(location, Named::ByDefinition));
-        let more: Vec<&str> = self.mirrors.locations(checksum).collect();
+        let more: Vec<&str> = self.mirrors.locations(checksum).chain(more.iter().copied()).collect();
         places.extend(more.iter().map(|location| Place::parse(location, Named::ByUser)));
         let pool = std::iter::once(location).chain(more).find_map(debian::pool_path);
         let kept = self.mirrors.debian.iter().zip(pool.into_iter().cycle());
         places.extend(kept.map(|(base, path)| Place::parse(&debian::address(base, path), Named::ByUser)));
         places.extend(self.mirrors.folders.iter().map(|base| Place::parse(&by_hash(base), Named::ByUser)));
+        places.sort_by_key(Place::is_snapshot);
         let mut seen = Vec::new();
         places.retain(|place| {
             !seen.contains(place) && {
@@ -159,7 +218,7 @@ impl Fetcher {
             Place::File(path) => Ok(copy_file(path, part)?),
             Place::Http(url, named) => self.http().download(url, *named, part, progress),
             Place::Debian(path) => self.debian(path, checksum, part, progress),
-            Place::Registry(registry, path) => self.registry(*registry, path, checksum, part, progress),
+            Place::Registry(registry, path) => self.registry(*registry, path, Some(checksum), part, progress),
             Place::Unknown(_) => Err(AttemptError::UnknownScheme),
         }
     }
@@ -173,25 +232,7 @@ impl Fetcher {
     ) -> Result<(), AttemptError> {
         match &self.debian_mirror {
             Some(base) => self.below(DEBIAN_MIRROR, base, path, part, progress),
-            None => debian::download(path, checksum, part, progress),
-        }
-    }
-
-    fn registry(
-        &self,
-        registry: Registry,
-        path: &str,
-        checksum: &Digest,
-        part: &Path,
-        progress: OnProgress<'_>,
-    ) -> Result<(), AttemptError> {
-        if let Some(base) = self.registries.get(&registry) {
-            return self.below(registry.argument(), base, path, part, progress);
-        }
-        match clients::find(registry, path, Some(checksum))? {
-            Found::File(file) => Ok(copy_file(&file, part)?),
-            Found::Commit(commit) => history::archive(&self.tree, &commit, part),
-            Found::Address(url) => self.http().download(&url, Named::ByUser, part, progress),
+            None => debian::download(&self.apt_hosts, path, checksum, part, progress),
         }
     }
 
@@ -229,6 +270,10 @@ enum Place {
 }
 
 impl Place {
+    fn is_snapshot(&self) -> bool {
+        matches!(self, Place::Http(url, Named::ByUser) if snapshot::split(url).is_some())
+    }
+
     fn parse(location: &str, named: Named) -> Place {
         if let Some(path) =
             debian::pool_path(location).filter(|path| !path.split('/').any(|part| part == ".."))
@@ -260,21 +305,6 @@ impl std::fmt::Display for Place {
             Place::Registry(registry, path) => write!(f, "{registry}/{path}"),
             Place::Unknown(text) => f.write_str(text),
         }
-    }
-}
-
-/// Brings a file whose SHA-256 nobody has stated yet, for a person who then compares it.
-/// Never used for a build.
-pub fn unhashed(location: &str, into: &Path) -> Result<(), AttemptError> {
-    let (address, client) = (location.to_owned(), http::Client::default());
-    let found = match Registry::split(location) {
-        Some((registry, path)) => clients::find(registry, path.trim_start_matches('/'), None)?,
-        None => Found::Address(address),
-    };
-    match found {
-        Found::File(file) => Ok(copy_file(&file, into)?),
-        Found::Commit(_) => Err(AttemptError::UnknownScheme),
-        Found::Address(url) => client.download(&url, Named::ByUser, into, &mut |_| {}),
     }
 }
 
@@ -316,16 +346,6 @@ fn check(part: &Path, expected: &Digest) -> Result<(), AttemptError> {
     }
     fs::remove_file(part)?;
     Err(AttemptError::WrongHash { expected: *expected, got })
-}
-
-/// Makes a verified download visible: synced, then renamed, then the folder synced.
-fn publish(part: &Path, into: &Path) -> io::Result<()> {
-    File::open(part)?.sync_all()?;
-    fs::rename(part, into)?;
-    match into.parent() {
-        Some(folder) => File::open(folder)?.sync_all(),
-        None => Ok(()),
-    }
 }
 
 #[cfg(test)]

@@ -1,284 +1,216 @@
-//! Source packages in the indexes that the machine's apt knows.
+//! What Debian's archives have, according to the signed indexes that apt downloads.
 //!
 //! ```text
 //! Package: zlib
-//! Version: 1:1.3.1-2           [EPOCH:]UPSTREAM-REVISION
+//! Version: 1:1.3.1-2
 //! Checksums-Sha256:
 //!  9a93… 1512791 zlib_1.3.1.orig.tar.gz
 //! Directory: pool/main/z/zlib
 //! ```
 //!
-//! `apt-cache showsrc` prints them, one paragraph a version. `APT_CONFIG` may name
-//! another configuration than the machine's. Debian's default has no such index: then
-//! [`Index`] has apt download one for cairn.
+//! [`suites`] says which indexes are read, and [`lists`] downloads them. `APT_CONFIG` may name another
+//! configuration than the machine's.
 
 mod lists;
+mod suites;
+mod version;
 
-use std::cmp::Ordering;
-use std::path::Path;
-use std::process::{Command, Stdio};
-
-use crate::apt::{self, Archives};
+use crate::apt;
 use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::parallel;
+use cairn_core::report::Report;
+use cairn_core::store::{Lock, Store};
+use std::collections::BTreeSet;
+pub use version::{compare, original, stable_release, upstream};
 
-/// One version of a source package.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SourcePackage {
-    /// As Debian calls it.
+/// One version of a source or binary package, in one index.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Listed {
     pub name: String,
-    /// Whole, with epoch and revision.
+    /// With epoch and revision.
     pub version: String,
-    /// Below the archive's base, `pool/main/z/zlib`.
+    /// Below the archive's base: `pool/main/z/zlib`.
     pub directory: String,
-    /// Its files.
     pub files: Vec<File>,
+    pub is_binary: bool,
+    /// The date of the index, in seconds since 1970.
+    pub date: u64,
 }
 
-/// A file of a source package.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct File {
-    /// Of its content.
     pub digest: Digest,
-    /// Without folder.
+    /// Without directory.
     pub name: String,
+    /// Whether Debian keeps upstream's signature for it.
+    pub is_signed: bool,
 }
 
-/// Why the index cannot be asked.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    /// No apt, or it did not start.
-    #[error("apt-cache: {0}")]
-    Start(#[from] std::io::Error),
-    /// It has no such package.
-    #[error("Debian has no source package {0}")]
-    Unknown(String),
-    /// There is no index of source packages, and none could be downloaded.
-    #[error("apt has no index of Debian's source packages ({why})")]
-    NoIndex {
-        /// What would give it one.
-        fix: String,
-        /// Why it could not be downloaded.
-        why: String,
-    },
-}
-
-impl SourcePackage {
-    /// The version without epoch and revision.
-    pub fn upstream(&self) -> &str {
-        upstream(&self.version)
+impl Listed {
+    /// The version as its authors write it.
+    pub fn release(&self) -> &str {
+        original(upstream(&self.version))
     }
 
-    /// Whether `${DEBIAN_MIRROR}` has its files. The security archive is another one, which not
-    /// every mirror has; what is only there comes to the main one with the next point release.
-    pub fn is_in_main_archive(&self) -> bool {
-        !self.directory.starts_with("pool/updates/")
+    /// The version as file names have it, without the epoch.
+    pub fn revision(&self) -> &str {
+        self.version.split_once(':').map_or(&self.version, |(_, rest)| rest)
+    }
+
+    pub fn is_in_security_archive(&self) -> bool {
+        self.directory.starts_with("pool/updates/")
     }
 
     /// The upstream archives: `….orig.tar.gz` and its parts, or that of a native package.
     pub fn archives(&self) -> impl Iterator<Item = &File> {
         let native = !self.files.iter().any(|file| file.name.contains(".orig"));
-        self.files.iter().filter(move |file| {
-            let packed = file.name.contains(".tar.") && !file.name.ends_with(".asc");
-            packed && (native || file.name.contains(".orig"))
-        })
+        self.files
+            .iter()
+            .filter(move |file| file.name.contains(".tar") && (native || file.name.contains(".orig")))
     }
 
-    /// Debian's own part, `….debian.tar.xz`: its patches, those for security among them.
-    pub fn fixes(&self) -> Option<&File> {
-        self.files.iter().find(|file| fixes_revision(&file.name).is_some())
+    /// The path of one of its files below the archive's base.
+    pub fn path(&self, file: &File) -> String {
+        format!("{}/{}", self.directory, file.name)
     }
 }
 
-/// `1.2-1+deb13u2` of `pool/main/x/x/x_1.2-1+deb13u2.debian.tar.xz`; `None` if the file is not
-/// what [`SourcePackage::fixes`] is about.
-pub fn fixes_revision(file: &str) -> Option<&str> {
-    let (_, name) = file.rsplit_once('_')?;
-    Some(name.split_once(".debian.tar.")?.0)
+/// What to look up.
+#[derive(Debug, Default)]
+pub struct Query {
+    /// Source packages. Each brings its whole [`family`].
+    pub sources: BTreeSet<String>,
+    pub binaries: BTreeSet<String>,
+    /// Stable releases that must be among the suites.
+    pub releases: BTreeSet<u32>,
 }
 
-/// The indexes of this machine.
-#[derive(Debug)]
+impl Query {
+    /// The packages that these paths in the pool belong to.
+    pub fn for_files<'a>(paths: impl Iterator<Item = &'a String>) -> Query {
+        let mut query = Query::default();
+        for path in paths {
+            let mut parts = path.rsplit('/');
+            let binary = parts.next().filter(|file| file.ends_with(".deb"));
+            query.binaries.extend(binary.and_then(|file| file.split('_').next()).map(str::to_owned));
+            query.sources.extend(parts.next().map(str::to_owned));
+            query.releases.extend(stable_release(path));
+        }
+        query
+    }
+}
+
+/// A name without the number at its end: `python` for `python3.13`.
+pub fn family(name: &str) -> &str {
+    name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '.')
+}
+
+/// The answer to a [`Query`].
+#[derive(Debug, Default)]
 pub struct Index {
-    /// For apt; none if its own indexes serve.
-    options: Vec<String>,
+    /// The newest first.
+    pub packages: Vec<Listed>,
+    /// The suites whose index could not be refreshed, or has expired.
+    pub outdated: BTreeSet<String>,
 }
 
 impl Index {
-    /// Those that apt has, or those of the same archives in `folder`, downloaded if they are
-    /// missing or old.
+    /// Refreshes the indexes in the store, and reads them.
     ///
     /// # Errors
     ///
-    /// If apt is missing, knows no archive of Debian, or cannot reach it.
-    pub fn open(folder: &Path) -> Result<Index, Error> {
-        let Some(fix) = apt::without_sources() else { return Ok(Index { options: Vec::new() }) };
-        if !matches!(apt::archives()?, Archives::Debian(_) | Archives::Unread(_)) {
-            return Err(Error::NoIndex { fix, why: "it has no archive of Debian".to_owned() });
+    /// If apt is missing, knows no archive of Debian, or gets no index at all.
+    pub fn open(store: &Store, query: &Query, report: &dyn Report) -> Result<Index> {
+        if query.sources.is_empty() {
+            return Ok(Index::default());
         }
-        let options = lists::options(folder).map_err(|e| Error::NoIndex { fix, why: e.to_string() })?;
-        Ok(Index { options })
+        let _lock = store.lock("apt", Lock::Exclusive).map_err(doing("use the store"))?;
+        let (lists, outdated) = lists::refresh(&store.home().join("apt"), query, report).map_err(|why| {
+            let is_debian = crate::fetch::debian::state(None, false).ok;
+            let hint = match is_debian {
+                true => apt::without_sources().unwrap_or_else(|| "apt-get update".to_owned()),
+                false => "run this on Debian, or set APT_CONFIG to a configuration with Debian's archives"
+                    .to_owned(),
+            };
+            Failure::failed(format!("apt has no index of Debian's source packages ({why})")).hint(hint)
+        })?;
+        let families: BTreeSet<&str> = query.sources.iter().map(|name| family(name)).collect();
+        let read = |list: &lists::List| -> Result<Vec<Listed>> {
+            let text = apt::run(apt::HELPER, &["cat-file", &list.file.to_string_lossy()])
+                .map_err(doing("read Debian's index"))?;
+            let is_wanted = |name| {
+                if list.is_binary { query.binaries.contains(name) } else { families.contains(family(name)) }
+            };
+            let wanted = text.split("\n\n").filter(|text| field(text, "Package").is_some_and(is_wanted));
+            Ok(wanted.filter_map(|text| paragraph(text, list.date)).collect())
+        };
+        // An index takes 60 MB of memory.
+        let mut packages = parallel::map(&lists, parallel::cpus().min(4), read)
+            .into_iter()
+            .collect::<Result<Vec<_>>>()?
+            .concat();
+        packages.sort_by(|a, b| compare(&b.version, &a.version).then(b.date.cmp(&a.date)));
+        Ok(Index { packages, outdated })
     }
 
-    /// Every version of the source package `name`, the newest first.
-    ///
-    /// # Errors
-    ///
-    /// If there is no such package.
-    pub fn lookup(&self, name: &str) -> Result<Vec<SourcePackage>, Error> {
-        let output = Command::new("apt-cache")
-            .args(&self.options)
-            .args(["showsrc", "--only-source", "--", name])
-            .stdin(Stdio::null())
-            .stderr(Stdio::null())
-            .output()?;
-        let mut found = parse(&String::from_utf8_lossy(&output.stdout));
-        found.retain(|package| package.name == name);
-        found.sort_by(|a, b| compare(&b.version, &a.version));
-        if found.is_empty() { Err(Error::Unknown(name.to_owned())) } else { Ok(found) }
+    /// Every version of a source package, the newest first.
+    pub fn sources(&self, name: &str) -> Vec<&Listed> {
+        self.packages.iter().filter(|package| !package.is_binary && package.name == name).collect()
+    }
+
+    /// The date and path of the latest index that lists a file.
+    pub fn listing(&self, digest: &Digest) -> Option<(u64, String)> {
+        let listing = |package: &Listed| {
+            Some((package.date, package.path(package.files.iter().find(|file| file.digest == *digest)?)))
+        };
+        self.packages.iter().filter_map(listing).max()
     }
 }
 
-/// Reads what `apt-cache showsrc` prints; paragraphs that say too little are left out.
-pub fn parse(text: &str) -> Vec<SourcePackage> {
-    text.split("\n\n").filter_map(paragraph).collect()
+fn field<'a>(paragraph: &'a str, name: &str) -> Option<&'a str> {
+    paragraph.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(": ")).map(str::trim)
 }
 
-fn paragraph(text: &str) -> Option<SourcePackage> {
-    let field = |name: &str| {
-        let mut lines = text.lines().filter_map(|line| line.strip_prefix(name)?.strip_prefix(": "));
-        lines.next().map(str::to_owned)
+/// `None` if it says too little, or has characters that must not reach a definition.
+fn paragraph(text: &str, date: u64) -> Option<Listed> {
+    let plain = |text: &str| {
+        text.bytes().all(|c| c.is_ascii_alphanumeric() || b"+-._~:/".contains(&c)).then(|| text.to_owned())
     };
-    let sums = text.lines().skip_while(|line| line.trim_end() != "Checksums-Sha256:").skip(1);
-    let file = |line: &str| {
-        let mut words = line.split_whitespace();
-        let digest = Digest::from_hex(words.next()?).ok()?;
-        Some(File { digest, name: words.nth(1)?.to_owned() })
+    let file = |hash, name| {
+        Some(File {
+            digest: Digest::from_hex(hash).ok()?,
+            name: plain(name)?,
+            is_signed: text.contains(&format!(" {name}.asc")),
+        })
     };
-    Some(SourcePackage {
-        name: field("Package")?,
-        version: field("Version")?,
-        directory: field("Directory")?,
-        files: sums.take_while(|line| line.starts_with(' ')).filter_map(file).collect(),
+    let binary = field(text, "Filename").and_then(|path| path.rsplit_once('/'));
+    let (directory, files) = match binary {
+        Some((directory, name)) => (directory, vec![file(field(text, "SHA256")?, name)?]),
+        None => {
+            let sums = text.lines().skip_while(|line| line.trim_end() != "Checksums-Sha256:").skip(1);
+            let sums = sums.take_while(|line| line.starts_with(' ')).filter(|line| !line.ends_with(".asc"));
+            (
+                field(text, "Directory")?,
+                sums.map(str::split_whitespace)
+                    .filter_map(|mut words| file(words.next()?, words.nth(1)?))
+                    .collect(),
+            )
+        }
+    };
+    Some(Listed {
+        name: plain(field(text, "Package")?)?,
+        version: plain(field(text, "Version")?)?,
+        directory: plain(directory)?,
+        files,
+        is_binary: binary.is_some(),
+        date,
     })
-}
-
-/// A Debian version without epoch and revision.
-pub fn upstream(version: &str) -> &str {
-    let version = version.split_once(':').map_or(version, |(_, rest)| rest);
-    version.rsplit_once('-').map_or(version, |(upstream, _)| upstream)
-}
-
-/// A version without what Debian adds to it when it repacks an archive.
-pub fn original(upstream: &str) -> &str {
-    let marks = ["+dfsg", "+ds", ".dfsg", "~dfsg", "+deb", "+really"];
-    if let Some((_, really)) = upstream.rsplit_once("+really") {
-        return really;
-    }
-    let end = marks.iter().filter_map(|mark| upstream.find(mark)).min();
-    &upstream[..end.unwrap_or(upstream.len())]
-}
-
-/// Debian's order of versions: letters before other characters, `~` before the end,
-/// digits by their number.
-pub fn compare(a: &str, b: &str) -> Ordering {
-    let (epoch_a, a) = epoch(a);
-    let (epoch_b, b) = epoch(b);
-    let revision = |version: &str| version.rsplit_once('-').map_or("0", |(_, r)| r).to_owned();
-    epoch_a
-        .cmp(&epoch_b)
-        .then_with(|| part(upstream(a), upstream(b)))
-        .then_with(|| part(&revision(a), &revision(b)))
-}
-
-fn epoch(version: &str) -> (u64, &str) {
-    match version.split_once(':') {
-        Some((epoch, rest)) => (epoch.parse().unwrap_or(0), rest),
-        None => (0, version),
-    }
-}
-
-fn part(a: &str, b: &str) -> Ordering {
-    let (mut a, mut b) = (a, b);
-    while !a.is_empty() || !b.is_empty() {
-        let (text_a, rest_a) = text(a);
-        let (text_b, rest_b) = text(b);
-        let (number_a, rest_a) = number(rest_a);
-        let (number_b, rest_b) = number(rest_b);
-        let order = letters(text_a, text_b).then(number_a.cmp(&number_b));
-        if order != Ordering::Equal {
-            return order;
-        }
-        (a, b) = (rest_a, rest_b);
-    }
-    Ordering::Equal
-}
-
-fn text(version: &str) -> (&str, &str) {
-    let digit = version.find(|c: char| c.is_ascii_digit());
-    version.split_at(digit.unwrap_or(version.len()))
-}
-
-/// The number at the start as a text that sorts by length, so that none is too large.
-fn number(version: &str) -> ((usize, &str), &str) {
-    let end = version.find(|c: char| !c.is_ascii_digit()).unwrap_or(version.len());
-    let digits = version[..end].trim_start_matches('0');
-    ((digits.len(), digits), &version[end..])
-}
-
-fn letters(a: &str, b: &str) -> Ordering {
-    let weight = |byte: Option<u8>| match byte {
-        Some(b'~') => -1,
-        None => 0,
-        Some(byte) if byte.is_ascii_alphabetic() => i32::from(byte),
-        Some(byte) => i32::from(byte) + 256,
-    };
-    let longest = a.len().max(b.len());
-    let at = |text: &str, place: usize| weight(text.as_bytes().get(place).copied());
-    let orders = (0..longest).map(|place| at(a, place).cmp(&at(b, place)));
-    orders.into_iter().find(|order| *order != Ordering::Equal).unwrap_or(Ordering::Equal)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn versions_are_ordered_as_debian_orders_them() {
-        let rising = [
-            "1.0~rc1-1",
-            "1.0-1",
-            "1.0-1+deb12u1",
-            "1.0-2",
-            "1.0-10",
-            "1.0a-1",
-            "1.0+ds-1",
-            "1.0.1-1",
-            "1.9-1",
-            "1.10-1",
-            "20240101-1",
-            "1:0.1-1",
-        ];
-        for (place, small) in rising.iter().enumerate() {
-            assert_eq!(compare(small, small), Ordering::Equal);
-            for large in &rising[place + 1..] {
-                assert_eq!(compare(small, large), Ordering::Less, "{small} {large}");
-                assert_eq!(compare(large, small), Ordering::Greater, "{large} {small}");
-            }
-        }
-        assert_eq!(compare("1.0", "1.00-0"), Ordering::Equal);
-    }
-
-    #[test]
-    fn what_debian_adds_is_taken_off() {
-        for (version, plain, first) in [
-            ("1:1.3.dfsg+really1.3.1-1+deb13u1", "1.3.dfsg+really1.3.1", "1.3.1"),
-            ("2:3.8.2+dfsg-1", "3.8.2+dfsg", "3.8.2"),
-            ("2.1.13-stable-1~deb13u1", "2.1.13-stable", "2.1.13-stable"),
-            ("20250419", "20250419", "20250419"),
-        ] {
-            assert_eq!((upstream(version), original(plain)), (plain, first), "{version}");
-        }
-    }
 
     #[test]
     fn a_paragraph_gives_the_archives_and_their_hashes() {
@@ -289,9 +221,9 @@ mod tests {
              {hash} 3 zlib_1.3.orig.tar.gz.asc\n {hash} 4 zlib_1.3-1.debian.tar.xz\n\
              Homepage: x\nDirectory: pool/main/z/zlib\n\nPackage: half\n"
         );
-        let found = parse(&text);
+        let found: Vec<_> = text.split("\n\n").filter_map(|text| paragraph(text, 0)).collect();
         assert_eq!(found.len(), 1);
-        assert_eq!((found[0].files.len(), found[0].directory.as_str()), (4, "pool/main/z/zlib"));
+        assert_eq!((found[0].files.len(), found[0].directory.as_str()), (3, "pool/main/z/zlib"));
         let archives: Vec<_> = found[0].archives().map(|file| file.name.as_str()).collect();
         assert_eq!(archives, ["zlib_1.3.orig.tar.gz"]);
     }

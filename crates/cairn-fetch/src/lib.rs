@@ -6,6 +6,10 @@
 #![forbid(unsafe_code)]
 
 mod apt;
+mod date;
 pub mod fetch;
 pub mod image;
 pub mod index;
+pub mod settings;
+pub mod snapshot;
+pub mod sources;

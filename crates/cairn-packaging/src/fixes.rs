@@ -58,14 +58,21 @@ impl Fixes {
         }
         let (later, first) = self.since_release();
         // The first entry of a version also tells what upstream itself fixed in it.
-        let patched: BTreeSet<String> = self
-            .patches
-            .iter()
-            .flat_map(|(name, text)| [cve_numbers(name), cve_numbers(text)].concat())
-            .collect();
+        let patched = self.patched();
         let first = cve_numbers(first).into_iter().filter(|number| patched.contains(number));
         let fixed: BTreeSet<String> = cve_numbers(later).into_iter().chain(first).collect();
         fixed.into_iter().filter(|number| !known.contains(number)).collect()
+    }
+
+    /// The CVEs in the changelog entries, newest first, up to the first version that `is_old` accepts.
+    pub fn fixed_since(&self, is_old: impl Fn(&str) -> bool) -> BTreeSet<String> {
+        let lines = self.changelog.lines().take_while(|line| !revision(line).is_some_and(&is_old));
+        lines.flat_map(cve_numbers).collect()
+    }
+
+    /// The CVEs that the patches name.
+    fn patched(&self) -> BTreeSet<String> {
+        self.patches.iter().flat_map(|(name, text)| [cve_numbers(name), cve_numbers(text)].concat()).collect()
     }
 
     /// The entries that have the newest entry's upstream version: the later ones, and the first.
@@ -88,10 +95,15 @@ impl Fixes {
 
 /// `1.2` of `curl (1:1.2-3+deb13u5) trixie; urgency=medium`.
 fn upstream(line: &str) -> Option<&str> {
+    revision(line).map(cairn_fetch::index::upstream)
+}
+
+/// `1.2-3+deb13u5` of the same line.
+fn revision(line: &str) -> Option<&str> {
     let version = line.split_once(" (")?.1.split_once(')')?.0;
     let version = version.split_once(':').map_or(version, |(_, version)| version);
     let is_entry = !line.starts_with(char::is_whitespace) && line.contains(';');
-    is_entry.then(|| version.rsplit_once('-').map_or(version, |(version, _)| version))
+    is_entry.then_some(version)
 }
 
 /// The words behind each `debian-fixes`, or the one behind `grep` in front of `debian/patches/series`.

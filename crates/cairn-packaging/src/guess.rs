@@ -4,6 +4,7 @@
 use std::io::Read;
 
 use crate::archive::{self, Error, Limits};
+use crate::licence;
 use crate::scan::Root;
 
 /// How sources are built.
@@ -53,6 +54,9 @@ pub struct Project {
 /// How much of a licence is read.
 const MAX_LICENCE: u64 = 64 << 10;
 
+/// How much of a source file is searched for a licence notice.
+const MAX_NOTICE: u64 = 4 << 10;
+
 /// Files that may hold the licence, the likeliest first.
 const LICENCE_FILES: [&str; 9] = [
     "LICENSE",
@@ -75,23 +79,26 @@ pub fn project(source: impl Read, limits: Limits) -> Result<Project, Error> {
     let mut root = Root::default();
     let mut files: Vec<String> = Vec::new();
     let mut texts: Vec<(String, String)> = Vec::new();
+    let mut fixed_version = false;
     archive::walk(source, limits, &mut |path, content| {
         root.see(path);
-        if path.split('/').count() <= 2 {
-            let name = path.rsplit('/').next().unwrap_or_default();
-            if LICENCE_FILES.contains(&name) {
-                let mut text = Vec::new();
-                content.take(MAX_LICENCE).read_to_end(&mut text)?;
-                texts.push((path.to_owned(), String::from_utf8_lossy(&text).into_owned()));
-            }
-            files.push(path.to_owned());
+        let name = path.rsplit('/').next().unwrap_or_default();
+        let mut read = |limit| {
+            let mut text = Vec::new();
+            content.take(limit).read_to_end(&mut text).map(|_| String::from_utf8_lossy(&text).into_owned())
+        };
+        let is_top = path.split('/').count() <= 2;
+        if is_top && rank(name).is_some() {
+            texts.push((path.to_owned(), read(MAX_LICENCE)?));
+        } else if !fixed_version && licence::has_notice(name) {
+            fixed_version = licence::excludes_later_versions(&read(MAX_NOTICE)?);
         }
+        files.extend(is_top.then(|| path.to_owned()));
         Ok(())
     })?;
     let prefix = root.prefix();
     let top: Vec<&str> =
         files.iter().filter_map(|path| path.get(prefix..)).filter(|path| !path.contains('/')).collect();
-    let rank = |name: &str| LICENCE_FILES.iter().position(|known| *known == name);
     let mut texts: Vec<(usize, &str, &str)> = texts
         .iter()
         .filter_map(|(path, text)| Some((rank(path.get(prefix..)?)?, path.get(prefix..)?, text.as_str())))
@@ -101,8 +108,15 @@ pub fn project(source: impl Read, limits: Limits) -> Result<Project, Error> {
         system: system(&top),
         in_folder: prefix > 0,
         licence_file: texts.first().map(|(_, name, _)| (*name).to_owned()),
-        licence: texts.iter().find_map(|(_, _, text)| licence(text)),
+        licence: licence::of_project(texts.iter().map(|(_, name, text)| (*name, *text)), fixed_version),
     })
+}
+
+/// How likely a file is to hold the licence, the lowest first; `None` if it is another file.
+fn rank(name: &str) -> Option<usize> {
+    let is_variant = name.chars().all(|c| c.is_ascii_alphanumeric() || "-._".contains(c))
+        && ["LICENSE", "LICENCE", "COPYING"].iter().any(|start| name.starts_with(start));
+    LICENCE_FILES.iter().position(|known| *known == name).or(is_variant.then_some(LICENCE_FILES.len()))
 }
 
 fn system(top: &[&str]) -> System {
@@ -134,40 +148,30 @@ pub fn name_and_version(file: &str) -> Option<(String, String)> {
     Some((stem[..at].to_owned(), version.to_owned()))
 }
 
-/// The SPDX name of a licence, by sentences that only it has.
-pub fn licence(text: &str) -> Option<&'static str> {
-    let flat = text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase();
-    let known: [(&[&str], &'static str); 15] = [
-        (&["gnu affero general public license", "version 3"], "AGPL-3.0-or-later"),
-        (&["gnu lesser general public license", "version 3, 29 june"], "LGPL-3.0-or-later"),
-        (&["gnu lesser general public license", "version 2.1, february"], "LGPL-2.1-or-later"),
-        (&["gnu library general public license", "version 2, june"], "LGPL-2.0-or-later"),
-        (&["gnu general public license", "version 3, 29 june"], "GPL-3.0-or-later"),
-        (&["gnu general public license", "version 2, june"], "GPL-2.0-or-later"),
-        (&["apache license", "version 2.0, january 2004"], "Apache-2.0"),
-        (&["mozilla public license", "version 2.0"], "MPL-2.0"),
-        (
-            &[
-                "permission is hereby granted, free of charge",
-                "the above copyright notice and this permission",
-            ],
-            "MIT",
-        ),
-        (
-            &[
-                "permission to use, copy, modify, and",
-                "distribute this software for any purpose",
-                "appear in all copies",
-            ],
-            "ISC",
-        ),
-        (&["altered source versions must be plainly marked", "not be misrepresented"], "Zlib"),
-        (&["this is free and unencumbered software released into the public domain"], "Unlicense"),
-        (&["redistribution and use in source and binary forms", "neither the name"], "BSD-3-Clause"),
-        (&["redistribution and use in source and binary forms"], "BSD-2-Clause"),
-        (&["boost software license - version 1.0"], "BSL-1.0"),
-    ];
-    known.into_iter().find(|(all, _)| all.iter().all(|part| flat.contains(part))).map(|(_, name)| name)
+/// The version in a URL. Forges name an archive after its tag, or add `/download`.
+pub fn version(url: &str) -> Option<String> {
+    let path = url.split(['?', '#']).next()?.split_once("://").map_or(url, |(_, rest)| rest);
+    let in_part = |part: &str| {
+        // Debian's names can contain a number, as in `lua5.4_5.4.9.orig.tar.gz`.
+        let part =
+            part.split_once('_').filter(|_| path.contains("/pool/")).map_or(part, |(_, version)| version);
+        let first = part.trim_start_matches('v').split(['.', '-', '_', '+']).next()?;
+        let bare = || name_and_version(&format!("-{part}"));
+        if first.parse::<u64>().is_ok() { bare() } else { name_and_version(part).or_else(bare) }
+    };
+    path.split_once('/')?
+        .1
+        .rsplit('/')
+        .take(2)
+        .find_map(in_part)
+        .map(|(_, version)| version)
+        .filter(|version| is_version(version))
+}
+
+/// Whether `text` can stand as a version in a definition, where it must be one word without any syntax.
+pub fn is_version(text: &str) -> bool {
+    text.starts_with(|c: char| c.is_ascii_alphanumeric())
+        && text.bytes().all(|c| c.is_ascii_alphanumeric() || b".+~_-%".contains(&c))
 }
 
 #[cfg(test)]
@@ -204,20 +208,16 @@ mod tests {
     }
 
     #[test]
-    fn a_licence_is_known_by_its_sentences() {
-        let table = [
-            (
-                "Permission is hereby granted,\n  free of charge, … The above copyright notice and this permission notice",
-                Some("MIT"),
-            ),
-            ("GNU GENERAL PUBLIC LICENSE\n Version 2, June 1991", Some("GPL-2.0-or-later")),
-            ("GNU GENERAL PUBLIC LICENSE Version 3, 29 June 2007", Some("GPL-3.0-or-later")),
-            ("Redistribution and use in source and binary forms … Neither the name of", Some("BSD-3-Clause")),
-            ("Redistribution and use in source and binary forms", Some("BSD-2-Clause")),
-            ("All rights reserved.", None),
-        ];
-        for (text, want) in table {
-            assert_eq!(licence(text), want, "{text}");
+    fn the_version_is_found_in_the_urls_of_forges() {
+        for url in [
+            "https://forge.example/x/archive/refs/tags/v1.2.3.tar.gz",
+            "https://forge.example/x/files/x-1.2.3.tar.xz/download?mirror=a-1",
+            "https://forge.example/x/releases/1.2.3/source.tar.gz",
+            "https://forge.example/7zip-1.2.3.tgz",
+            "${DEBIAN_MIRROR}/pool/main/x/x-1.2/x-1.2_1.2.3.orig.tar.gz",
+        ] {
+            assert_eq!(version(url).as_deref(), Some("1.2.3"), "{url}");
         }
+        assert_eq!(version("http://192.0.2.1/main.tar.gz"), None);
     }
 }

@@ -15,13 +15,19 @@ pub mod archive;
 pub mod fixes;
 pub mod guess;
 
+mod context;
 pub mod deletions;
 pub mod file_type;
+mod licence;
 pub mod lint;
 pub mod lock;
+pub mod mirror_table;
 pub mod new;
 pub mod opaque;
 pub mod opaque_list;
 pub mod review;
 pub mod scan;
 pub mod update;
+mod version;
+
+pub use context::Context;

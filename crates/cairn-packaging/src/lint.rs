@@ -11,8 +11,11 @@ pub mod shared_archives;
 pub mod sources;
 pub mod unneeded;
 
+use crate::mirror_table::{self, is_dated};
 use cairn_core::containerfile;
+use cairn_core::plan::SourceUrl;
 use cairn_core::tree::{Package, RECIPE, TEST, Tree};
+use cairn_fetch::fetch::Mirrors;
 
 /// One thing that could be better.
 pub struct Finding {
@@ -67,6 +70,25 @@ pub fn definition(tree: &Tree, package: &Package) -> Vec<Finding> {
         }
     }
     found
+}
+
+/// Sources that would be lost when Debian's mirrors delete them.
+pub fn second_places(package: &Package, mirrors: &Mirrors) -> Vec<Finding> {
+    let sources = package.needs.sources.iter();
+    let at_risk = sources.filter(|(checksum, source)| {
+        matches!(source.url, SourceUrl::Debian { .. }) && !is_dated(mirrors, checksum)
+    });
+    at_risk
+        .map(|(_, source)| {
+            let message = format!("{} has no second place with a snapshot date", source.url.file_name());
+            Finding::about(
+                "second-place",
+                mirror_table::FILE.to_owned(),
+                message,
+                format!("cairn update --mirrors {}", package.name),
+            )
+        })
+        .collect()
 }
 
 /// A finding that has a place in a Containerfile.

@@ -9,14 +9,28 @@
 //! Only what a registry has can be fetched by name: a Git repository or another folder in a lock file is an
 //! error that names it, but for the project's own packages, which are in its source archive.
 
-use base64::Engine as _;
-use base64::prelude::BASE64_STANDARD;
+mod npm;
+mod python;
+
+use crate::guess::is_version;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::plan::Registry;
+use cairn_core::text::without_mark;
+use cairn_fetch::fetch::DEFAULT_SOURCE;
+use sha1::Sha1;
 use sha2::{Digest as _, Sha512};
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::io::{self, Read};
+
+/// How to read a lock file.
+#[derive(Clone, Copy, Default)]
+pub struct Options<'a> {
+    /// The name of the program, if the file describes several.
+    pub project: &'a str,
+    /// Leave out what npm marks as needed only for development.
+    pub omit_dev: bool,
+}
 
 /// All that a lock file says.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -25,6 +39,8 @@ pub struct Lock {
     pub version: Option<String>,
     /// In the order of their names, each once.
     pub files: Vec<Locked>,
+    /// What the packager should know.
+    pub remarks: Vec<String>,
 }
 
 /// A file that a registry has.
@@ -43,6 +59,8 @@ pub enum Hash {
     Sha256(Digest),
     /// npm's: the file must be read before a definition can name it.
     Sha512(Vec<u8>),
+    /// The same for old npm packages.
+    Sha1(Vec<u8>),
 }
 
 impl Hash {
@@ -53,6 +71,7 @@ impl Hash {
         let digest = Digest::of(&bytes);
         let fits = match self {
             Hash::Sha256(wanted) => digest == *wanted,
+            Hash::Sha1(wanted) => Sha1::digest(&bytes)[..] == wanted[..],
             Hash::Sha512(wanted) => Sha512::digest(&bytes)[..] == wanted[..],
         };
         Ok(fits.then_some(digest))
@@ -62,66 +81,130 @@ impl Hash {
 /// Why a lock file cannot become a definition.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// Neither TOML nor JSON.
     #[error("it cannot be read: {0}")]
     Syntax(String),
-    /// None of the known kinds.
     #[error("it is not a lock file of cargo, npm, uv, poetry or pip (pylock.toml)")]
     Kind,
-    /// A package from elsewhere.
+    #[error("it names no package from a registry, so there is nothing to list")]
+    Empty,
     #[error("{0} does not come from the registry")]
     Elsewhere(String),
-    /// A package whose hash is missing.
     #[error("{0} has no hash")]
     NoHash(String),
+    #[error(
+        "{0} has only compiled wheels here, and a source archive is needed (with pip: pip lock --no-binary :all:)"
+    )]
+    OnlyWheels(String),
+    #[error("this version of poetry.lock has no file names: run `poetry lock` with Poetry 1.0 or later")]
+    OldPoetry,
+    #[error("{0:?} is not a version")]
+    Version(String),
 }
 
 /// Whether a file is called like a lock file.
 pub fn is_lock(name: &str) -> bool {
-    matches!(name, "Cargo.lock" | "package-lock.json" | "uv.lock" | "poetry.lock")
+    matches!(name, "Cargo.lock" | "package-lock.json" | "npm-shrinkwrap.json" | "uv.lock" | "poetry.lock")
         || (name.starts_with("pylock.") && name.ends_with("toml"))
 }
 
+/// For another list of dependencies: the command that makes a supported one.
+pub fn conversion(name: &str) -> Option<String> {
+    let pip = "pip lock --no-binary :all:";
+    Some(match name {
+        "yarn.lock" | "pnpm-lock.yaml" | "bun.lock" | "package.json" => {
+            "npm install --package-lock-only    # writes package-lock.json".to_owned()
+        }
+        "Cargo.toml" => "cargo generate-lockfile    # writes Cargo.lock".to_owned(),
+        "go.mod" | "go.sum" => "tools/go-modules    # see docs/packaging.md".to_owned(),
+        "pyproject.toml" | "Pipfile.lock" | "pdm.lock" => format!("{pip} .    # writes pylock.toml"),
+        _ if name.contains("requirements") && name.ends_with(".txt") => {
+            format!("{pip} -r {name}    # writes pylock.toml")
+        }
+        _ => return None,
+    })
+}
+
 /// Reads a lock file of any known kind.
-pub fn read(text: &str) -> Result<Lock, Error> {
+pub fn read(text: &str, options: Options<'_>) -> Result<Lock, Error> {
+    let text = without_mark(text);
     let mut lock = match text.trim_start().starts_with('{') {
-        true => npm(&Value::parse(text.as_bytes()).map_err(|e| Error::Syntax(e.to_string()))?)?,
+        true => {
+            npm::read(&Value::parse(text.as_bytes()).map_err(|e| Error::Syntax(e.to_string()))?, options)?
+        }
         false => {
             let table: toml::Table =
                 text.parse().map_err(|e: toml::de::Error| Error::Syntax(e.to_string()))?;
             let packages = table.get("package").or_else(|| table.get("packages"));
             let packages = packages.and_then(toml::Value::as_array).ok_or(Error::Kind)?;
-            // Only cargo's packages have their hash beside the name.
-            let cargos = !packages.iter().any(|package| {
-                ["sdist", "wheels", "files", "archive"].iter().any(|key| package.get(key).is_some())
+            let metadata = table.get("metadata");
+            let keys = ["sdist", "wheels", "files", "archive", "vcs", "hashes", "content-hash"];
+            let is_python = packages.iter().chain(metadata).any(|table| {
+                keys.iter().any(|key| table.get(key).is_some())
+                    || table.get("source").is_some_and(toml::Value::is_table)
             });
-            if cargos { crates(packages)? } else { python(packages)? }
+            if is_python {
+                python::read(packages, metadata, options)?
+            } else {
+                crates(packages, metadata, options)?
+            }
         }
     };
+    if let Some(version) =
+        lock.version.take_if(|version| !is_version(version)).filter(|text| !text.is_empty())
+    {
+        return Err(Error::Version(version));
+    }
     lock.files.sort();
     lock.files.dedup();
-    if lock.files.is_empty() { Err(Error::Kind) } else { Ok(lock) }
+    if lock.files.is_empty() { Err(Error::Empty) } else { Ok(lock) }
 }
 
 fn text<'a>(table: &'a toml::Value, key: &str) -> &'a str {
     table.get(key).and_then(toml::Value::as_str).unwrap_or_default()
 }
 
-fn crates(packages: &[toml::Value]) -> Result<Lock, Error> {
-    let mut lock = Lock::default();
-    for package in packages {
-        let (name, version) = (text(package, "name"), text(package, "version"));
-        match text(package, "source") {
-            "" => lock.version = lock.version.or_else(|| Some(version.to_owned())),
-            source if source.starts_with("registry+") || source.starts_with("sparse+") => {
-                let location = format!("{}/{name}/{name}-{version}.crate", Registry::Crates);
-                let hash = sha256(text(package, "checksum")).ok_or_else(|| Error::NoHash(name.to_owned()))?;
-                lock.files.push(Locked { location, hash });
-            }
-            source => return Err(Error::Elsewhere(format!("{name} ({source})"))),
+fn crates(
+    packages: &[toml::Value],
+    metadata: Option<&toml::Value>,
+    options: Options<'_>,
+) -> Result<Lock, Error> {
+    let (own, others): (Vec<_>, Vec<_>) =
+        packages.iter().partition(|package| package.get("source").is_none());
+    let mut lock = Lock { version: project_version(&own, options.project), ..Lock::default() };
+    for package in others {
+        let [name, version, source] = ["name", "version", "source"].map(|key| text(package, key));
+        if !source.starts_with("registry+") && !source.starts_with("sparse+") {
+            return Err(Error::Elsewhere(format!("{name} ({source})")));
         }
+        if source != DEFAULT_SOURCE {
+            lock.remarks.push(format!(
+                "{name} {version} is from another registry, {source}: run `cargo fetch` in the project first, \
+                 or give its URL in mirrors.tsv"
+            ));
+        }
+        // The first format kept checksums in a separate table.
+        let old = || sha256(text(metadata?, &format!("checksum {name} {version} ({source})")));
+        let hash =
+            sha256(text(package, "checksum")).or_else(old).ok_or_else(|| Error::NoHash(name.to_owned()))?;
+        lock.files
+            .push(Locked { location: format!("{}/{name}/{name}-{version}.crate", Registry::Crates), hash });
     }
     Ok(lock)
+}
+
+/// The version of a workspace: that of the member called `project`, or else of the largest that no other needs.
+fn project_version(members: &[&toml::Value], project: &str) -> Option<String> {
+    fn dependencies(member: &toml::Value) -> impl Iterator<Item = &str> {
+        let list = member.get("dependencies").and_then(toml::Value::as_array).into_iter().flatten();
+        list.filter_map(|entry| entry.as_str().unwrap_or_else(|| text(entry, "name")).split(' ').next())
+    }
+    let needed: BTreeSet<&str> = members.iter().flat_map(|member| dependencies(member)).collect();
+    let main = members.iter().max_by_key(|member| {
+        let name = text(member, "name");
+        let is_named = name.replace('_', "-").eq_ignore_ascii_case(project);
+        (is_named, text(member, "version") != "0.0.0", !needed.contains(name), dependencies(member).count())
+    });
+    main.map(|member| text(member, "version").to_owned())
 }
 
 fn sha256(text: &str) -> Option<Hash> {
@@ -129,72 +212,56 @@ fn sha256(text: &str) -> Option<Hash> {
     format!("sha256:{text}").parse().ok().map(Hash::Sha256)
 }
 
-/// Of each package the source archive, or else the wheel that holds no compiled program.
-fn python(packages: &[toml::Value]) -> Result<Lock, Error> {
-    let mut lock = Lock::default();
-    for package in packages {
-        let name = text(package, "name");
-        let source = package.get("source");
-        if source.is_some_and(|source| source.get("virtual").or(source.get("editable")).is_some()) {
-            lock.version = lock.version.or_else(|| Some(text(package, "version").to_owned()));
-            continue;
-        }
-        let lists = ["sdist", "wheels", "files"].into_iter().filter_map(|key| package.get(key));
-        let files = lists.flat_map(|list| list.as_array().cloned().unwrap_or_else(|| vec![list.clone()]));
-        let files: Vec<(String, Option<Hash>)> = files.map(|file| python_file(&file)).collect();
-        let is_source = |file: &str| [".tar.gz", ".tar.bz2", ".zip"].iter().any(|end| file.ends_with(end));
-        let chosen = files.iter().find(|(file, _)| is_source(file));
-        let chosen = chosen.or_else(|| files.iter().find(|(file, _)| file.ends_with("-none-any.whl")));
-        let (file, hash) = chosen.ok_or_else(|| Error::Elsewhere(name.to_owned()))?;
-        let hash = hash.clone().ok_or_else(|| Error::NoHash(name.to_owned()))?;
-        let kind = if file.ends_with(".whl") { "py3" } else { "source" };
-        let initial = name.chars().next().unwrap_or_default();
-        lock.files
-            .push(Locked { location: format!("{}/{kind}/{initial}/{name}/{file}", Registry::Pypi), hash });
-    }
-    Ok(lock)
-}
-
-/// `{ url or name or file, hash or hashes.sha256 }`
-fn python_file(file: &toml::Value) -> (String, Option<Hash>) {
-    let named = ["name", "file", "url", "path"].into_iter().map(|key| text(file, key));
-    let name = named.into_iter().find(|text| !text.is_empty()).unwrap_or_default();
-    let hash = match file.get("hashes") {
-        Some(hashes) => text(hashes, "sha256"),
-        None => text(file, "hash"),
-    };
-    (name.rsplit('/').next().unwrap_or(name).to_owned(), sha256(hash))
-}
-
-fn npm(lock: &Value) -> Result<Lock, Error> {
-    let packages = lock.get("packages").and_then(Value::as_object).ok_or(Error::Kind)?;
-    let version = lock.get("version").and_then(Value::as_str).map(str::to_owned);
-    let mut files = BTreeMap::new();
-    for (path, package) in packages {
-        // Without `node_modules` it is the project itself, or a folder of it.
-        let Some((_, name)) = path.rsplit_once("node_modules/") else { continue };
-        let field = |key: &str| package.get(key).and_then(Value::as_str).unwrap_or_default();
-        if package.get("link").is_some() || package.get("inBundle").is_some() {
-            continue;
-        }
-        // `npm:` gives a package another name in this project.
-        let name = if field("name").is_empty() { name } else { field("name") };
-        // npm can be told to leave the registry's addresses out.
-        if !field("resolved").is_empty() && !field("resolved").starts_with("http") {
-            return Err(Error::Elsewhere(format!("{name} ({})", field("resolved"))));
-        }
-        let hash = field("integrity").split(' ').find_map(|hash| hash.strip_prefix("sha512-"));
-        let hash = hash.and_then(|hash| BASE64_STANDARD.decode(hash).ok());
-        let hash = Hash::Sha512(hash.ok_or_else(|| Error::NoHash(name.to_owned()))?);
-        let last = name.rsplit('/').next().unwrap_or(name);
-        files.insert(format!("{}/{name}/-/{last}-{}.tgz", Registry::Npm, field("version")), hash);
-    }
-    Ok(Lock { version, files: files.into_iter().map(|(location, hash)| Locked { location, hash }).collect() })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use base64::prelude::{BASE64_STANDARD, Engine as _};
+
+    fn read(text: &str) -> Result<Lock, Error> {
+        super::read(text, Options::default())
+    }
+
+    #[test]
+    fn a_workspace_has_the_version_of_its_program_and_a_version_is_never_an_instruction() {
+        let text = format!(
+            "[[package]]\nname = 'helper'\nversion = '0.1.0'\n\
+             [[package]]\nname = 'tool'\nversion = \"2.5.0\"\ndependencies = ['helper']\n\
+             [[package]]\nname = 'z'\nversion = '1.0.0'\nsource = 'sparse+https://own.example/'\nchecksum = '{:064}'\n",
+            1
+        );
+        let lock = read(&text).expect("a lock file");
+        assert_eq!(lock.version.as_deref(), Some("2.5.0"));
+        assert!(lock.remarks[0].contains("own.example"));
+        for version in ["1\\nENV X=1", "1 X=1", "${X}"] {
+            assert!(matches!(read(&text.replace("2.5.0", version)), Err(Error::Version(_))), "{version}");
+        }
+    }
+
+    #[test]
+    fn an_old_npm_lock_file_is_read_with_nested_renamed_and_sha1_packages() {
+        let text = r#"{"lockfileVersion": 1, "dependencies": {"a": {"version": "1.0.0", "integrity": "sha1-AAAA",
+            "dependencies": {"b": {"version": "npm:@s/c@2.0.0", "integrity": "sha512-AAAA", "dev": true}}}}}"#;
+        let all = ["${NPM_MIRROR}/@s/c/-/c-2.0.0.tgz", "${NPM_MIRROR}/a/-/a-1.0.0.tgz"];
+        assert_eq!(locations(&read(text).expect("a lock file")), all);
+        let lean = super::read(text, Options { omit_dev: true, project: "" }).expect("a lock file");
+        assert_eq!(locations(&lean), all[1..]);
+        let forge = text.replace(r#""dev""#, r#""resolved": "https://forge.example/c/tarball/v2", "dev""#);
+        assert!(matches!(read(&forge), Err(Error::Elsewhere(what)) if what.contains("forge.example")));
+    }
+
+    #[test]
+    fn a_windows_package_is_left_out_and_a_compiled_one_is_refused_as_such() {
+        let text = format!(
+            "[[package]]\nname = 'A.b'\n[[package]]\nname = 'w'\n[metadata.files]\n\
+             a-b = [{{file = 'a_b-1.tar.gz', hash = 'sha256:{:064}'}}]\nw = [{{file = 'w-1-cp313-cp313-win_amd64.whl'}}]\n",
+            1
+        );
+        assert_eq!(
+            locations(&read(&text).expect("a lock file")),
+            ["${PYPI_MIRROR}/source/A/A.b/a_b-1.tar.gz"]
+        );
+        assert_eq!(read(&text.replace("win_amd64", "manylinux1_x86_64")), Err(Error::OnlyWheels("w".into())));
+    }
 
     fn locations(lock: &Lock) -> Vec<&str> {
         lock.files.iter().map(|file| file.location.as_str()).collect()
@@ -247,7 +314,7 @@ mod tests {
         let integrity = BASE64_STANDARD.encode(Sha512::digest(b"x"));
         let text = format!(
             r#"{{"version": "2.0.0", "packages": {{"": {{}}, "node_modules/@s/a": {{"version": "1.0.0",
-            "resolved": "https://r.example/a.tgz", "integrity": "sha512-{integrity}"}}}}}}"#
+            "resolved": "https://r.example/@s/a/-/a-1.0.0.tgz", "integrity": "sha512-{integrity}"}}}}}}"#
         );
         let lock = read(&text).expect("a lock file");
         assert_eq!(locations(&lock), ["${NPM_MIRROR}/@s/a/-/a-1.0.0.tgz"]);

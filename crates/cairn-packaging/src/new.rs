@@ -8,18 +8,18 @@ pub mod locked;
 pub(crate) mod template;
 
 use crate::archive::Limits;
-use crate::guess;
-use cairn_build::Sources;
+use crate::mirror_table::Table;
+use crate::version::is_prerelease;
+use crate::{Context, guess};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::store::Store;
-use cairn_core::tree::{Name, RECIPE, TEST, Tree};
-use cairn_fetch::fetch::debian::VARIABLE;
-use cairn_fetch::fetch::unhashed;
-use cairn_fetch::index::{self, Index};
-use std::fs::{self, File};
-use std::io;
-use std::path::{Path, PathBuf};
+use cairn_core::tree::{Name, RECIPE, TEST};
+use cairn_fetch::fetch::debian::spelled;
+use cairn_fetch::index::{Index, Query};
+use cairn_fetch::sources::{import, import_with};
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
 use template::Draft;
 
 /// What the packager typed.
@@ -33,27 +33,35 @@ pub struct Request<'a> {
 
 /// An archive, and how a definition speaks of it.
 pub struct Archive {
-    file: PathBuf,
     checksum: Digest,
     pub url: String,
-    /// The name that says the version.
-    name: String,
+    /// Its lines for `mirrors.tsv`.
+    places: Vec<String>,
 }
 
 /// Writes a definition and a test into `dir`. Returns what the archive says of itself, and its version.
-pub fn draft(tree: &Tree, name: &Name, archive: &Archive, dir: &Path) -> Result<(guess::Project, String)> {
-    let file = File::open(&archive.file).map_err(doing(format!("open {}", archive.file.display())))?;
+pub fn draft(
+    context: &Context<'_>,
+    name: &Name,
+    archive: &Archive,
+    dir: &Path,
+) -> Result<(guess::Project, String)> {
+    let file = context.store.open_source(&archive.checksum).map_err(doing("read the store"))?;
     let looked = guess::project(file, Limits::default());
     let looked = looked.map_err(|e| Failure::failed(format!("cannot read {}", archive.url)).because(&e))?;
-    let (_, version) = guess::name_and_version(&archive.name).ok_or_else(|| {
-        Failure::usage(format!("{} has no version in its name", archive.name))
+    let version = guess::version(&archive.url).ok_or_else(|| {
+        Failure::usage(format!("{} has no version in its name", archive.url))
             .hint("give a file that is called NAME-VERSION.tar.gz, or --url with such an address")
     })?;
-    let builds = |name: &str| name.parse::<Name>().is_ok_and(|name| tree.packages.contains_key(&name));
+    let builds =
+        |name: &str| name.parse::<Name>().is_ok_and(|name| context.tree.packages.contains_key(&name));
     let draft =
         Draft { name, version: &version, url: &archive.url, checksum: archive.checksum, looked: &looked };
     write(dir, RECIPE, &draft.recipe(&builds))?;
     write(dir, TEST, &draft.test(&builds))?;
+    let mut table = Table::read(context.root)?;
+    table.add(&archive.checksum, &archive.places);
+    table.write(context.root)?;
     Ok((looked, version))
 }
 
@@ -65,61 +73,47 @@ pub fn write(dir: &Path, name: &str, text: &str) -> Result<()> {
 }
 
 /// Brings the archive into the store, whatever it was called on the command line.
-pub fn archive(args: &Request<'_>, sources: &dyn Sources, store: &Store) -> Result<Archive> {
-    let given = args.source;
-    if given.starts_with("https://") || given.starts_with("http://") {
-        let file = store.tmp_dir().map_err(doing("use the store"))?;
-        let part = file.path().join("archive");
-        unhashed(given, &part)
-            .map_err(|e| Failure::failed(format!("could not download {given}")).because(&e))?;
-        return keep(store, &part, given.to_owned());
-    }
-    let path = Path::new(given);
-    if path.is_file() {
-        let url = args.url.map(str::to_owned).ok_or_else(|| {
+pub fn archive(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
+    let (given, store) = (args.source, context.store);
+    let (url, checksum) = if given.starts_with("https://") || given.starts_with("http://") {
+        (given, import_with(store, given, |file| context.fetcher.unhashed(given, file))?)
+    } else if Path::new(given).is_file() {
+        let url = args.url.ok_or_else(|| {
             Failure::usage(format!("the definition needs an address for {given}"))
                 .hint(format!("cairn new {} {given} --url https://…", args.name))
         })?;
-        return keep(store, path, url);
-    }
-    debian(args, sources, store)
+        (url, import(store, Path::new(given))?)
+    } else {
+        return debian(context, args);
+    };
+    Ok(Archive { checksum, url: url.to_owned(), places: Vec::new() })
 }
 
-/// Copies a file into the store under its hash.
-fn keep(store: &Store, file: &Path, url: String) -> Result<Archive> {
-    let what = || format!("copy {} into the store", file.display());
-    let mut source = File::open(file).map_err(doing(what()))?;
-    let mut writer = store.source_writer().map_err(doing(what()))?;
-    io::copy(&mut source, &mut writer).map_err(doing(what()))?;
-    let (checksum, _) = writer.commit(None).map_err(doing(what()))?;
-    let name = url.rsplit('/').next().unwrap_or_default().to_owned();
-    Ok(Archive { file: store.source_path(&checksum), checksum, url, name })
-}
-
-/// The newest upstream archive of a Debian source package that its mirrors still have.
-fn debian(args: &Request<'_>, sources: &dyn Sources, store: &Store) -> Result<Archive> {
+/// The newest upstream archive of a Debian source package that can still be downloaded.
+fn debian(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
     let name = args.source;
-    let index = Index::open(&store.home().join("apt"));
-    let known = index.and_then(|index| index.lookup(name)).map_err(|error| {
-        let what = format!("can't find {name}: it is neither an address nor a file, and {error}");
-        let hint = match error {
-            index::Error::NoIndex { fix, .. } => fix,
-            _ => format!("cairn new {} https://…/{name}-VERSION.tar.gz", args.name),
-        };
-        Failure::failed(what).hint(hint)
-    })?;
-    let mut failed = Failure::failed(format!("no version of {name} could be downloaded"))
-        .hint(format!("cairn new {} https://…/{name}-VERSION.tar.gz", args.name));
-    for version in known.iter().filter(|version| version.is_in_main_archive()) {
-        let Some(file) = version.archives().next() else { continue };
-        let url = format!("{VARIABLE}/{}/{}", version.directory, file.name);
-        let parsed =
-            url.parse().map_err(|e| Failure::failed(format!("{url} is not an address: expected {e}")))?;
-        match sources.fetch(&parsed, &file.digest, &mut |_, _| {}) {
-            Ok(path) => {
-                return Ok(Archive { file: path, checksum: file.digest, url, name: file.name.clone() });
-            }
-            Err(error) => failed = failed.cause(error),
+    let by_url = format!("cairn new {} https://…/{name}-VERSION.tar.gz", args.name);
+    let unknown = |why: &str| format!("can't find {name}: it is neither an address nor a file, and {why}");
+    let query = Query { sources: [name.to_owned()].into(), ..Query::default() };
+    let index = Index::open(context.store, &query, context.report)
+        .map_err(|failure| Failure { what: unknown(&failure.what), ..failure })?;
+    let mut known = index.sources(name);
+    if known.is_empty() {
+        return Err(Failure::failed(unknown(&format!("Debian has no source package {name}"))).hint(by_url));
+    }
+    known.sort_by_key(|package| is_prerelease(package.release(), ""));
+    let mut failed = Failure::failed(format!("no version of {name} could be downloaded")).hint(by_url);
+    let mut tried = BTreeSet::new();
+    for package in known {
+        let Some(file) = package.archives().min_by_key(|file| file.name.contains(".orig-")) else { continue };
+        let pool = package.path(file);
+        if !tried.insert(pool.clone()) {
+            continue;
+        }
+        let (url, places) = (spelled(&pool), vec![context.snapshot(package.date, &pool)]);
+        match context.download(&url, &places, &file.digest) {
+            Ok(_) => return Ok(Archive { checksum: file.digest, url, places }),
+            Err(error) => failed = failed.cause(error.what),
         }
     }
     Err(failed)

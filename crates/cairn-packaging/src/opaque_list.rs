@@ -10,6 +10,8 @@
 //! The paths are those in the source archive, without the folder all files are in. A
 //! pattern that fits a directory fits all in it. The file is no part of the package's
 //! context: a better reason does not rebuild anything.
+//!
+//! In a list from a lock file, each path begins with one package and its version: `ring-0.17.14/tests`.
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 
@@ -26,6 +28,13 @@ pub struct Line {
 }
 
 impl Line {
+    /// The line as it applies inside one member of a list, if it begins with exactly that name.
+    pub fn below(&self, member: &str) -> Option<Line> {
+        let rest = self.pattern.strip_prefix(member)?;
+        let pattern = if matches!(rest, "" | "/") { "**" } else { rest.strip_prefix('/')? };
+        Some(Line { patterns: Patterns::new([pattern]).ok()?, ..self.clone() })
+    }
+
     /// Whether the line speaks of the file at `path`.
     pub fn fits(&self, path: &str) -> bool {
         self.patterns.fit(path)

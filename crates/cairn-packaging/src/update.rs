@@ -1,40 +1,98 @@
-//! Debian's fixes and newer versions ([`lookup`]), and the lines of a definition that change ([`edit`]).
+//! Keeping definitions current.
+//!
+//! ```text
+//! upstream    the projects that a definition downloads, and their versions
+//! debian      which release in Debian's indexes is a fix, and which the newest
+//! registry    the same for crates, npm and PyPI
+//! check       all of that for a tree: proposals, remarks, and what could not be checked
+//! plan        the files that a proposal changes, with `edit` for the text of each
+//! apply       download and write; with `commit` also build, test, record and commit, with the CVEs from `cves`
+//! ```
 
+pub mod apply;
+pub mod check;
+pub mod commit;
+mod cves;
+mod debian;
 pub mod edit;
-pub mod lookup;
+pub mod plan;
+mod registry;
+mod upstream;
 
+use crate::Context;
 use crate::new::locked;
-use cairn_build::Sources;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::store::Store;
-use cairn_core::tree::{Package, RECIPE};
-use edit::Edit;
-use std::fs;
+use cairn_core::atomic::write_whole;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::{Name, Package, RECIPE};
+use cairn_fetch::index::Listed;
 use std::path::Path;
+use upstream::Upstream;
 
-/// Writes a list that `cairn new` made of a lock file once more. Returns the numbers of files and of changed lines.
-pub fn relock(
-    package: &Package,
-    file: &Path,
-    store: &Store,
-    told: &mut dyn FnMut(&str),
-) -> Result<(usize, usize)> {
-    let path = package.dir.join(RECIPE);
-    let old = fs::read_to_string(&path).map_err(doing(format!("read {}", path.display())))?;
-    if !old.lines().next().is_some_and(|line| line.contains("writes this list again")) {
-        let what = format!("{} was not made of a lock file", package.name);
-        return Err(Failure::usage(what).hint(format!("cairn new crates/NAME {}", file.display())));
-    }
-    let list = locked::list(&package.name, file, store, told)?;
-    let changed = list.recipe.lines().filter(|line| !old.lines().any(|had| had == *line)).count();
-    fs::write(&path, &list.recipe).map_err(doing(format!("write {}", path.display())))?;
-    Ok((list.count, changed))
+/// A release that an [`Upstream`] can move to.
+#[derive(Clone, Debug, PartialEq)]
+struct Release {
+    version: String,
+    /// Debian's upload of it. Without one, the version is replaced in the URL.
+    debian: Option<Listed>,
+    /// The name and hash of its file, as far as the registry says.
+    file: Option<String>,
+    checksum: Option<Digest>,
 }
 
-/// Debian's index also lists files that its mirrors no longer have: only what can be
-/// downloaded gets into a definition.
-pub fn arrives(sources: &dyn Sources, edit: &Edit) -> std::result::Result<(), String> {
-    let (digest, place) = &edit.new;
-    let place = place.parse().map_err(|e| format!("{place} is not an address: expected {e}"))?;
-    sources.fetch(&place, digest, &mut |_, _| {}).map(drop).map_err(|e| e.to_string())
+impl Release {
+    fn plain(version: &str) -> Release {
+        Release { version: version.to_owned(), debian: None, file: None, checksum: None }
+    }
+
+    fn listed(package: &Listed) -> Release {
+        Release { debian: Some(package.clone()), ..Release::plain(package.release()) }
+    }
+}
+
+/// What is newer than the release in use.
+#[derive(Clone, Debug, Default)]
+struct Newer {
+    /// The newest on the branch in use.
+    fix: Option<Release>,
+    /// The newest of all, if it is on another branch.
+    latest: Option<Release>,
+}
+
+/// Sources of one package that should move.
+#[derive(Clone, Debug)]
+pub struct Proposal {
+    pub package: Name,
+    pub is_fix: bool,
+    moves: Vec<(Upstream, Release)>,
+}
+
+impl Proposal {
+    /// Whether it takes the same releases to the same new ones, whichever of their files it uses.
+    fn has_moves(&self, moves: &[(Upstream, Release)]) -> bool {
+        moves.iter().all(|(from, to)| self.moves.iter().any(|own| own.0.key() == from.key() && own.1 == *to))
+    }
+
+    /// The release that it is mainly about.
+    pub fn version(&self) -> &str {
+        self.moves.first().map_or("", |(_, release)| &release.version)
+    }
+}
+
+/// Rewrites a list that `cairn new` made from a lock file. Returns the numbers of files and of changed lines.
+pub fn relock(
+    context: &Context<'_>,
+    package: &Package,
+    file: &Path,
+    omit_dev: bool,
+) -> Result<(usize, usize)> {
+    let heading = locked::heading(package).ok_or_else(|| {
+        Failure::usage(format!("{} was not made of a lock file", package.name))
+            .hint(format!("cairn new crates/NAME {}", file.display()))
+    })?;
+    let list = locked::list(context, &package.name, file, omit_dev || heading.contains("--omit-dev"))?;
+    let changed =
+        list.recipe.lines().filter(|line| !package.recipe.text.lines().any(|had| had == *line)).count();
+    write_whole(&package.dir.join(RECIPE), list.recipe.as_bytes())?;
+    Ok((list.count, changed))
 }

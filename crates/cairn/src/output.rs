@@ -7,11 +7,13 @@
 mod estimate;
 mod events;
 mod live;
+mod meter;
 mod plain;
 
 pub use cairn_core::text::{count, redact, visible};
 pub use estimate::{Prospect, Tasks};
 pub use events::{members, milliseconds};
+pub use meter::Meter;
 
 use crate::args::{Colour, Global};
 use cairn_build::Progress;

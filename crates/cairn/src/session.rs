@@ -1,17 +1,17 @@
 //! What most commands begin with: the tree, the engine on it, and the packages that were named.
 
 use crate::args::{EngineName, Global, How, Names};
-use crate::error::{Failure, Result};
+use crate::error::{Failure, Result, doing};
 use crate::output::{Output, Prospect, Tasks, View, count};
 use crate::project::{self, Project};
 use crate::sources::StoreSources;
 use cairn_build::drivers::Foreign;
 use cairn_build::request::Circumstances;
-use cairn_build::{Built, Engine, Options};
+use cairn_build::{Built, Engine, Event, Options};
 use cairn_core::graph;
 use cairn_core::store::Store;
-use cairn_core::tree::{self, Name, StatCache, Tree};
-use std::collections::BTreeMap;
+use cairn_core::tree::{self, Name, Package, StatCache, Tree};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::SystemTime;
 
@@ -48,7 +48,7 @@ pub fn engine_on(
     };
     let mut engine = Engine::new(store.clone(), tree, options);
     engine.load_digests(&project.digests()).map_err(|e| failure(&e))?;
-    engine.sources = Arc::new(StoreSources::new(&project, store, how.offline)?);
+    engine.sources = Arc::new(StoreSources::new(&project, store, how.offline)?.reporting(output));
     watch(&mut engine, &project, output);
     Ok(engine)
 }
@@ -74,6 +74,15 @@ pub fn tree(project: &Project, store: &Store) -> Result<Tree> {
     // It only saves time: a full or read-only disk is told by what needs the space.
     let _ = cache.write(&memory);
     Ok(tree)
+}
+
+/// The tree for a command that only reads it. The store saves time, but is not required.
+pub fn read_tree(global: &Global) -> Result<Tree> {
+    let project = Project::find(global)?;
+    match project::store(global) {
+        Ok(store) => tree(&project, &store),
+        Err(_) => Tree::load(&project.packages()).map_err(doing("read the package tree")),
+    }
 }
 
 /// What was named, or everything that can be built.
@@ -144,6 +153,77 @@ pub fn unfinished(global: &Global, engine: &Engine, targets: &[Name]) -> Result<
     let prospect = Prospect::new(engine.tree.clone(), Project::find(global)?.times(), engine.options.jobs);
     let tasks = prospect.tasks(&names, &estimates);
     Ok((names, tasks))
+}
+
+/// Downloads all sources before hours of compiling.
+pub fn fetch(
+    global: &Global,
+    engine: &Engine,
+    targets: &[Name],
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    let left = lacking_sources(engine, targets)?;
+    download(global, engine, &left, offline, output).inspect_err(|_| {
+        let lacks = |package: &&&Package| {
+            package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err())
+        };
+        for package in left.iter().filter(lacks) {
+            engine.progress.event(&Event::PackageFailed { package: package.name.clone() });
+        }
+    })
+}
+
+/// The same for a command that continues after a failure: what is missing is only announced.
+pub fn try_fetch(
+    global: &Global,
+    engine: &Engine,
+    targets: &[Name],
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    if let Err(failure) = download(global, engine, &lacking_sources(engine, targets)?, offline, output) {
+        output.note(&failure.line());
+    }
+    Ok(())
+}
+
+/// The unfinished packages that lack a source. One that was begun has what it needs.
+fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a Package>> {
+    let left = engine.unfinished(targets).map_err(|e| failure(&e))?;
+    let unfinished: BTreeSet<&Name> = left.iter().collect();
+    // `look` walks all that is below a package, so it is called only for those that could start now.
+    let begun = |name: &Name| {
+        !engine.options.no_cache
+            && !engine.tree.packages[name].dependencies().iter().any(|need| unfinished.contains(need))
+            && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
+    };
+    let lacks_source = |name: &Name| {
+        engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
+    };
+    Ok(left
+        .iter()
+        .filter(|name| lacks_source(name) && !begun(name))
+        .map(|name| &engine.tree.packages[name])
+        .collect())
+}
+
+fn download(
+    global: &Global,
+    engine: &Engine,
+    left: &[&Package],
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    if left.is_empty() {
+        return Ok(());
+    }
+    let sources =
+        StoreSources::new(&Project::find(global)?, engine.store.clone(), offline)?.reporting(output);
+    sources.ready(left.iter().copied(), |package, location, bytes, total| {
+        let (package, location) = (package.clone(), location.to_string());
+        engine.progress.event(&Event::Fetch { package, location, bytes, total });
+    })
 }
 
 /// Builds, and turns what goes wrong into a failure.

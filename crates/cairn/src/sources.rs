@@ -1,15 +1,18 @@
 //! Joins the fetcher, which knows the network, to the build, which must not.
 
 use crate::error::{Failure, Result, doing};
+use crate::output::Output;
 use crate::project::Project;
 use cairn_build::Sources;
 use cairn_build::sources::SourceError;
 use cairn_core::digest::{self, Digest};
+use cairn_core::parallel;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry, SourceUrl};
 use cairn_core::store::{Lock, Store};
 use cairn_core::tree::{Name, Package, read_text};
-use cairn_fetch::fetch::{Fetcher, Mirrors};
-use rustix::fs::{FlockOperation, flock};
+use cairn_fetch::fetch::{Fetcher, MAX_DOWNLOADS, Mirrors};
+use cairn_fetch::settings;
+use cairn_fetch::sources::lock_name;
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::io;
@@ -29,25 +32,31 @@ impl StoreSources {
         Ok(StoreSources { store, fetcher })
     }
 
+    /// The same, with remarks on slow downloads.
+    pub fn reporting(mut self, output: Output) -> StoreSources {
+        if let Some(fetcher) = &mut self.fetcher {
+            fetcher.report = Some(Box::new(output));
+        }
+        self
+    }
+
     /// Has the sources of packages in the store before hours of compiling. Whatever is missing is
     /// named at once. `told` hears how far each download is.
     pub fn ready<'a>(
         &self,
         packages: impl IntoIterator<Item = &'a Package>,
-        mut told: impl FnMut(&Name, &SourceUrl, u64, Option<u64>),
+        told: impl Fn(&Name, &SourceUrl, u64, Option<u64>) + Sync,
     ) -> Result<()> {
-        let mut failed: Vec<(&Name, SourceError)> = Vec::new();
-        for package in packages {
-            for (digest, source) in &package.needs.sources {
-                if self.store.source_path(digest).exists() {
-                    continue;
-                }
-                let mut told = |bytes, total| told(&package.name, &source.url, bytes, total);
-                if let Err(error) = self.fetch(&source.url, digest, &mut told) {
-                    failed.push((&package.name, error));
-                }
-            }
-        }
+        let sources = packages.into_iter().flat_map(|package| {
+            package.needs.sources.iter().map(|(digest, source)| (&package.name, digest, &source.url))
+        });
+        let missing: Vec<_> =
+            sources.filter(|(_, digest, _)| !self.store.source_path(digest).exists()).collect();
+        let results = parallel::map(&missing, MAX_DOWNLOADS, |&(name, digest, url)| {
+            let result = self.fetch(url, digest, &mut |bytes, total| told(name, url, bytes, total));
+            result.err().map(|error| (name, error))
+        });
+        let failed: Vec<(&Name, SourceError)> = results.into_iter().flatten().collect();
         let Some((_, first)) = failed.first() else { return Ok(()) };
         let mut names: Vec<&str> = failed.iter().map(|(name, _)| name.as_str()).collect();
         names.dedup();
@@ -63,7 +72,7 @@ impl StoreSources {
         Err(failed.iter().fold(Failure::failed(what), |failure, (_, error)| failure.cause(error)).hint(hint))
     }
 
-    /// Puts a source into `folder` under its hash, and not into the store.
+    /// Puts a source into `folder` under its hash, and not into the store. The caller holds a lock on `folder`.
     pub fn publish(
         &self,
         source: &SourceUrl,
@@ -73,9 +82,6 @@ impl StoreSources {
     ) -> std::result::Result<(), SourceError> {
         let into = folder.join(checksum.hex());
         let here = |e: io::Error| Self::fail(format!("{}: {e}", into.display()), false);
-        // The folder is locked, not the store: several stores may fill one folder.
-        let lock = File::open(folder).map_err(here)?;
-        flock(&lock, FlockOperation::LockExclusive).map_err(|errno| here(errno.into()))?;
         if File::open(&into)
             .is_ok_and(|file| digest::copy(file, io::sink()).is_ok_and(|(got, _)| got == *checksum))
         {
@@ -117,21 +123,17 @@ impl StoreSources {
 }
 
 /// What `mirrors.tsv` says.
-pub fn mirrors(text: &str) -> Result<Mirrors> {
-    Mirrors::parse(text).map_err(|e| Failure::failed(format!("mirrors.tsv: {e}")))
-}
-
-/// The text of `mirrors.tsv`, empty if there is none.
-pub fn mirrors_text(project: &Project) -> Result<String> {
+pub fn mirrors(project: &Project) -> Result<Mirrors> {
     let text = read_text(&project.root, "mirrors.tsv").map_err(doing("read mirrors.tsv"))?;
-    Ok(text.unwrap_or_default())
+    Mirrors::parse(&text.unwrap_or_default()).map_err(|e| Failure::failed(format!("mirrors.tsv: {e}")))
 }
 
 /// `CAIRN_SOURCES` (folders), `mirrors.tsv`, and the mirrors of registries.
-fn fetcher(project: &Project) -> Result<Fetcher> {
+pub fn fetcher(project: &Project) -> Result<Fetcher> {
     let folders = std::env::var_os("CAIRN_SOURCES").map(|list| folders(&list)).unwrap_or_default();
-    let mirrors = mirrors(&mirrors_text(project)?)?;
-    let set = |variable: &str| std::env::var(variable).ok().filter(|value| !value.is_empty());
+    let mirrors = mirrors(project)?;
+    let settings = settings::mirrors()?;
+    let set = |variable: &str| settings.get(variable).cloned();
     let mut fetcher = Fetcher::new(folders, mirrors, set(DEBIAN_MIRROR));
     fetcher.tree.clone_from(&project.root);
     fetcher.registries = Registry::ALL
@@ -174,7 +176,7 @@ impl Sources for StoreSources {
         told: &mut dyn FnMut(u64, Option<u64>),
     ) -> std::result::Result<PathBuf, SourceError> {
         // One process fetches a source; another that wants it waits and finds it.
-        let lock = self.store.lock(&format!("source-{}", checksum.hex()), Lock::Exclusive);
+        let lock = self.store.lock(&lock_name(checksum), Lock::Exclusive);
         let _lock = lock.map_err(|e| Self::fail(e.to_string(), false))?;
         let path = self.store.source_path(checksum);
         if self.store.open_source(checksum).is_ok() {

@@ -1,85 +1,75 @@
-//! `${CRATES_MIRROR}/…`, `${NPM_MIRROR}/…`, `${PYPI_MIRROR}/…`: files of a registry, through the machine's own client.
+//! The clients of package registries.
 //!
-//! The client knows the registry or its mirror, and how to log in there, so cairn asks it and keeps no
-//! configuration of its own. None of these commands runs anything of the package:
+//! A client knows its registry or mirror, and how to log in there, so cairn names no registry's host. None of these
+//! commands runs any code of the package:
 //!
 //! ```text
-//! cargo info NAME@VERSION              leaves the crate in cargo's cache
-//! npm view NAME@VERSION dist.tarball   prints the file's address
-//! pip index versions NAME -vv          prints the addresses of all its files
+//! npm config get registry              prints the base of most files
+//! npm view NAME@VERSION dist.tarball   prints the URL of any other
+//! pip index versions NAME -vv          prints the URLs of all its files
 //! ```
 
+pub(super) mod cargo;
+
 use super::AttemptError;
-use cairn_core::digest::{self, Digest};
-use cairn_core::plan::Registry;
+use cairn_core::plan::{Entry, Registry};
+use std::collections::BTreeMap;
 use std::env;
-use std::fs;
 use std::io;
-use std::path::PathBuf;
 use std::process::{Command, Stdio};
+use std::sync::{Mutex, PoisonError};
 
-/// What a client knows of a file.
-#[derive(Debug, PartialEq, Eq)]
-pub(super) enum Found {
-    /// It is here.
-    File(PathBuf),
-    /// It can be downloaded.
-    Address(String),
-    /// It is in the tree's history.
-    Commit(String),
-}
-
-/// Asks the registry's client for the file at `path`, whose `checksum` may be known.
-pub(super) fn find(registry: Registry, path: &str, checksum: Option<&Digest>) -> Result<Found, AttemptError> {
-    let entry = registry.entry(path).map_err(|expected| AttemptError::Client(expected.to_owned()))?;
+/// The program that downloads from a registry.
+pub fn client(registry: Registry) -> &'static str {
     match registry {
-        Registry::Crates => {
-            if let Some(file) = cached(entry.file, checksum) {
-                return Ok(Found::File(file));
-            }
-            ask(registry, "cargo", &["info", "--quiet", &format!("{}@{}", entry.name, entry.version)])?;
-            let missing =
-                || AttemptError::Client("cargo did not keep the crate: 1.82 or newer does".to_owned());
-            cached(entry.file, checksum)
-                .or_else(|| cached(entry.file, None))
-                .map(Found::File)
-                .ok_or_else(missing)
-        }
-        Registry::Npm => {
-            let said = ask(
-                registry,
-                "npm",
-                &["view", &format!("{}@{}", entry.name, entry.version), "dist.tarball"],
-            )?;
-            address(&said, entry.file)
-        }
-        Registry::Tree => Ok(Found::Commit(entry.name.to_owned())),
-        Registry::Pypi => {
-            let asked = ["index", "versions", entry.name, "-vv", "--pre", "--disable-pip-version-check"];
-            let program = if is_program("pip3") { "pip3" } else { "pip" };
-            address(&ask(registry, program, &asked)?, entry.file)
-        }
+        Registry::Crates => "cargo",
+        Registry::Npm => "npm",
+        Registry::Pypi if is_program("pip3") => "pip3",
+        Registry::Pypi => "pip",
+        Registry::Tree => "git",
     }
 }
 
+/// Whether that program is installed.
+pub fn has_client(registry: Registry) -> bool {
+    is_program(client(registry))
+}
+
+/// The registry that npm uses for a package. npm is asked once for each scope.
+pub(super) fn npm_registry(name: &str) -> Option<String> {
+    static KNOWN: Mutex<BTreeMap<String, Option<String>>> = Mutex::new(BTreeMap::new());
+    let setting = |key: String| {
+        let read = |key: &String| {
+            let said = ask(Registry::Npm, &["config", "get", key]).ok()?;
+            said.lines().find(|line| super::is_http(line)).map(|url| url.trim_end_matches('/').to_owned())
+        };
+        KNOWN.lock().unwrap_or_else(PoisonError::into_inner).entry(key).or_insert_with_key(read).clone()
+    };
+    let scoped = name.split_once('/').and_then(|(scope, _)| setting(format!("{scope}:registry")));
+    scoped.or_else(|| setting("registry".to_owned()))
+}
+
+pub(super) fn npm_url(entry: &Entry<'_>) -> Result<String, AttemptError> {
+    let release = format!("{}@{}", entry.name, entry.version);
+    address(&ask(Registry::Npm, &["view", &release, "dist.tarball"])?, entry.file)
+}
+
+pub(super) fn pip_url(entry: &Entry<'_>) -> Result<String, AttemptError> {
+    address(&pip_index(entry.name)?, entry.file)
+}
+
+/// All that pip says about a project's versions and files.
+pub(super) fn pip_index(name: &str) -> Result<String, AttemptError> {
+    let options = ["-vv", "--pre", "--ignore-requires-python", "--disable-pip-version-check"];
+    ask(Registry::Pypi, &[&["index", "versions", name], &options[..]].concat())
+}
+
 /// The first address in a client's words that ends with this file.
-fn address(said: &str, file: &str) -> Result<Found, AttemptError> {
+fn address(said: &str, file: &str) -> Result<String, AttemptError> {
     let words = said.split_whitespace().map(|word| word.split('#').next().unwrap_or(word));
     let fits = |word: &&str| super::is_http(word) && super::file_name(word) == file;
     let missing = || AttemptError::Client("the registry has no such file".to_owned());
-    words.into_iter().find(fits).map(|word| Found::Address(word.to_owned())).ok_or_else(missing)
-}
-
-/// A crate in cargo's cache. Several registries may have one of that name.
-fn cached(file: &str, checksum: Option<&Digest>) -> Option<PathBuf> {
-    let home = env::var_os("CARGO_HOME").map(PathBuf::from);
-    let home = home.or_else(|| Some(PathBuf::from(env::var_os("HOME")?).join(".cargo")))?;
-    let registries = fs::read_dir(home.join("registry/cache")).ok()?;
-    let hash = |file: &PathBuf| Some(digest::copy(fs::File::open(file).ok()?, io::sink()).ok()?.0);
-    registries
-        .flatten()
-        .map(|registry| registry.path().join(file))
-        .find(|file| file.is_file() && checksum.is_none_or(|sum| hash(file) == Some(*sum)))
+    words.into_iter().find(fits).map(str::to_owned).ok_or_else(missing)
 }
 
 fn is_program(name: &str) -> bool {
@@ -87,7 +77,11 @@ fn is_program(name: &str) -> bool {
 }
 
 /// What the client prints on both streams. It runs in `/`, where no project changes what it does.
-fn ask(registry: Registry, program: &str, arguments: &[&str]) -> Result<String, AttemptError> {
+pub(super) fn ask(registry: Registry, arguments: &[&str]) -> Result<String, AttemptError> {
+    // A client takes about 100 MB, and dozens of downloads may want one.
+    static RUNNING: [Mutex<()>; Registry::ALL.len()] = [const { Mutex::new(()) }; Registry::ALL.len()];
+    let _alone = RUNNING[registry as usize].lock();
+    let program = client(registry);
     let output = Command::new(program)
         .args(arguments)
         .current_dir("/")
@@ -137,7 +131,7 @@ mod tests {
         let said = "Found link https://f.example/ab/x-1.0-py3-none-any.whl (from https://i.example/x/), version: 1.0\n\
                     Found link https://f.example/cd/x-1.0.tar.gz#sha256=00 (from https://i.example/x/), version: 1.0\n";
         let found = address(said, "x-1.0.tar.gz").expect("it is there");
-        assert_eq!(found, Found::Address("https://f.example/cd/x-1.0.tar.gz".to_owned()));
+        assert_eq!(found, "https://f.example/cd/x-1.0.tar.gz");
         assert!(address(said, "x-1.1.tar.gz").is_err());
     }
 

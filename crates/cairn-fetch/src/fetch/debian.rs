@@ -6,6 +6,7 @@
 //! that still carries it will do. On a machine without such an archive, set `DEBIAN_MIRROR`
 //! to a base URL instead.
 
+use super::hosts::Hosts;
 use super::{AttemptError, OnProgress, Progress};
 use crate::apt::{self, Archives};
 use cairn_core::digest::Digest;
@@ -20,8 +21,14 @@ use std::time::Duration;
 pub const VARIABLE: &str = "${DEBIAN_MIRROR}";
 
 /// What helps on a machine whose apt does not know Debian.
-const SET_MIRROR: &str = "set DEBIAN_MIRROR to a Debian mirror, http://HOST/debian \
-     (https://www.debian.org/mirror/list has them), or CAIRN_SOURCES to a folder that has the file";
+pub(super) const SET_MIRROR: &str = "set DEBIAN_MIRROR to a Debian mirror, or save one with \
+     `cairn fetch --set-mirror http://HOST/debian` (https://www.debian.org/mirror/list has them)";
+
+/// Downloads at once from one archive. Each takes two processes.
+const HELPERS: usize = 8;
+
+/// The first pause after a refusal. apt does not pass on what the server asked for.
+const BACKOFF: Duration = Duration::from_secs(1);
 
 /// What the name of the archive of security fixes ends in, where that of the main one does not.
 const FIXES: &str = "-security";
@@ -64,8 +71,9 @@ pub struct State {
     pub fix: Option<String>,
 }
 
-/// Looks at this machine; `mirror` is the value of `DEBIAN_MIRROR`.
-pub fn state(mirror: Option<&str>) -> State {
+/// Looks at this machine; `mirror` is the value of `DEBIAN_MIRROR`. A `fallback` is any other place for
+/// Debian's files.
+pub fn state(mirror: Option<&str>, fallback: bool) -> State {
     if mirror.is_some_and(|mirror| !mirror.is_empty()) {
         return State { ok: true, found: "from DEBIAN_MIRROR".to_owned(), fix: None };
     }
@@ -73,7 +81,11 @@ pub fn state(mirror: Option<&str>) -> State {
         Ok(Archives::Debian(_) | Archives::Unread(_)) => {
             State { ok: true, found: "through apt".to_owned(), fix: None }
         }
-        other => State { ok: false, found: missing(&other), fix: Some(SET_MIRROR.to_owned()) },
+        other => {
+            let instead =
+                if fallback { "; the places in mirrors.tsv are used, which can be slow" } else { "" };
+            State { ok: fallback, found: missing(other) + instead, fix: Some(SET_MIRROR.to_owned()) }
+        }
     }
 }
 
@@ -91,6 +103,7 @@ fn missing(archives: &io::Result<Archives>) -> String {
 
 /// Downloads `path` from the first configured archive that has it.
 pub(super) fn download(
+    hosts: &Hosts,
     path: &str,
     checksum: &Digest,
     part: &Path,
@@ -98,28 +111,68 @@ pub(super) fn download(
 ) -> Result<(), AttemptError> {
     let bases = match apt::archives() {
         Ok(Archives::Debian(bases) | Archives::Unread(bases)) => bases,
-        other => return Err(AttemptError::Apt(format!("{}: {SET_MIRROR}", missing(&other)))),
+        other => return Err(AttemptError::Apt(format!("{}: {SET_MIRROR}", missing(other)))),
     };
     let mut why: Option<String> = None;
-    for base in bases {
-        let url = address(&base, path);
-        match helper(&url, checksum, part, progress) {
+    for url in urls(bases, path) {
+        match with_backoff(hosts, &url, checksum, part, progress) {
             Ok(()) => return Ok(()),
             // That an archive does not have the file says less than that another could not be asked.
             Err(AttemptError::Apt(message)) => {
                 why = why.filter(|had| !had.starts_with("404")).or(Some(message))
             }
+            Err(error @ AttemptError::LeftAlone(_)) => why = Some(error.to_string()),
             Err(other) => return Err(other),
         }
     }
     Err(AttemptError::Apt(why.unwrap_or_default()))
 }
 
+/// The URLs of a [`pool_path`] in apt's archives, the most likely first.
+fn urls(bases: &[String], path: &str) -> Vec<String> {
+    let (security, main): (Vec<_>, Vec<_>) = bases.iter().partition(|base| apt::is_security(base));
+    let Some(pool) = path.strip_prefix(FIXES) else {
+        return if main.is_empty() { security } else { main }
+            .iter()
+            .map(|base| address(base, path))
+            .collect();
+    };
+    let below = |base: &&String| format!("{}{pool}", base.trim_end_matches('/'));
+    if !security.is_empty() {
+        return security.iter().map(below).collect();
+    }
+    // It is next to the main archive, or is one of these under a name that does not say so.
+    main.iter().map(|base| address(base, path)).chain(main.iter().map(below)).collect()
+}
+
+/// Repeats a download that the host refuses.
+fn with_backoff(
+    hosts: &Hosts,
+    url: &str,
+    checksum: &Digest,
+    part: &Path,
+    progress: OnProgress<'_>,
+) -> Result<(), AttemptError> {
+    let mut result = Ok(());
+    for _ in 0..3 {
+        let slot = hosts.enter(url, HELPERS)?;
+        result = helper(url, checksum, part, progress);
+        match &result {
+            Err(error) if error.is_refusal() => slot.refused(error, BACKOFF, None),
+            _ => {
+                slot.answered();
+                break;
+            }
+        }
+    }
+    result
+}
+
 fn helper(url: &str, checksum: &Digest, part: &Path, progress: OnProgress<'_>) -> Result<(), AttemptError> {
     let child = Command::new(apt::HELPER)
         .arg("download-file")
         .arg(url)
-        .arg(part)
+        .arg(std::path::absolute(part)?)
         .arg(format!("SHA256:{}", checksum.hex()))
         .env("LC_ALL", "C")
         .stdin(Stdio::null())

@@ -26,6 +26,9 @@ pub enum AttemptError {
     /// The server is busy for longer than anybody wants to wait.
     #[error("{}, and asks to try again in {} seconds", status(*.0), .1.as_secs())]
     Busy(u16, Duration),
+    /// The host has refused or failed too often in this run.
+    #[error("this host is left alone after: {0}")]
+    LeftAlone(String),
     /// No connection, or no further byte, for so long.
     #[error("no answer for {} seconds", .0.as_secs())]
     Silent(Duration),
@@ -78,8 +81,31 @@ pub enum AttemptError {
     Io(#[from] io::Error),
 }
 
+impl AttemptError {
+    /// Whether the host is overloaded, so that asking it by other means is of no use either.
+    pub(super) fn is_refusal(&self) -> bool {
+        match self {
+            Self::Busy(..) => true,
+            Self::Status { code, .. } => is_refusal(*code),
+            // These begin with the status, if there was one.
+            Self::LeftAlone(reason) | Self::Apt(reason) => {
+                reason.get(..3).and_then(|code| code.parse().ok()).is_some_and(is_refusal)
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Whether an HTTP status means "you ask too much".
+fn is_refusal(status: u16) -> bool {
+    matches!(status, 429 | 503 | 509)
+}
+
 /// `404 Not Found`
 fn status(code: u16) -> String {
+    if code == 509 {
+        return "509 Bandwidth Limit Exceeded".to_owned();
+    }
     let known = ureq::http::StatusCode::from_u16(code).ok().and_then(|code| code.canonical_reason());
     format!("{code} {}", known.unwrap_or("is the answer"))
 }

@@ -4,11 +4,13 @@
 //! with a `Range` header; a server that does not know ranges answers 200 and the file
 //! starts anew. Answers that asking again will not change (4xx other than 408, 416 and
 //! 429, unknown host) end at once; others are tried [`TRIES`] times with growing pauses,
-//! or after the pause that the server asks for in `Retry-After`.
+//! or after the pause that the server asks for in `Retry-After` if that is longer.
 
+use super::hosts::{Hosts, MAX_DOWNLOADS};
 use super::proxy::{Proxies, Route};
 use super::public_address::{Inward, Outward, refuse_inward};
 use super::{AttemptError, OnProgress, Progress, retry_after};
+use crate::snapshot;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
 use std::net::IpAddr;
@@ -25,6 +27,8 @@ const TRIES: u32 = 4;
 /// So many new bytes make a broken download a step forward instead of a failed try.
 const STEP: u64 = 1 << 20;
 const MAX_REDIRECTS: usize = 10;
+/// Connections to a snapshot archive, which blocks clients that open many.
+const SNAPSHOT_CONNECTIONS: usize = 2;
 
 /// Who names the place that is asked, and with it where that may be.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -64,6 +68,7 @@ impl Default for Patience {
 pub(super) struct Client {
     anywhere: Agent,
     outward: Agent,
+    hosts: Hosts,
     proxies: Proxies,
     patience: Patience,
     is_inward: fn(IpAddr) -> bool,
@@ -111,6 +116,8 @@ impl Client {
             .timeout_per_read(Some(patience.silence))
             .timeout_per_write(Some(patience.silence))
             .http_status_as_error(false)
+            .max_idle_connections(MAX_DOWNLOADS)
+            .max_idle_connections_per_host(MAX_DOWNLOADS)
             .max_redirects(0)
             .max_redirects_will_error(false)
             .proxy(None)
@@ -121,6 +128,7 @@ impl Client {
         Client {
             anywhere: Agent::with_parts(config.clone(), Route::default(), DefaultResolver::default()),
             outward: Agent::with_parts(config, Route::default(), Outward::new(is_inward)),
+            hosts: Hosts::default(),
             proxies,
             patience,
             is_inward,
@@ -148,8 +156,9 @@ impl Client {
                 (tried, pause) = (0, self.patience.pause);
             }
             tried += if matches!(error, AttemptError::Silent(_)) { 2 } else { 1 };
-            let wait = wait.unwrap_or(pause);
-            if tried >= TRIES || wait > self.patience.asked {
+            let wait = wait.unwrap_or_default().max(pause);
+            if tried >= TRIES {
+                self.hosts.failed(url, &error);
                 return Err(error);
             }
             std::thread::sleep(wait);
@@ -159,9 +168,14 @@ impl Client {
 
     fn once(&self, url: &str, named: Named, part: &Path, progress: OnProgress<'_>) -> Result<(), Failure> {
         let have = size(part);
+        let most = if snapshot::split(url).is_some() { SNAPSHOT_CONNECTIONS } else { MAX_DOWNLOADS };
         let mut url = url.to_owned();
         for _ in 0..=MAX_REDIRECTS {
+            let slot = self.hosts.enter(&url, most)?;
             let response = self.ask(&url, named, have)?;
+            if matches!(response.status().as_u16(), 200 | 206 | 404) {
+                slot.answered();
+            }
             let range = ContentRange::of(&response);
             match response.status().as_u16() {
                 200 => return self.receive(response, File::create(part)?, (0, None), progress),
@@ -183,10 +197,16 @@ impl Client {
                 code @ (408 | 429 | 500..=599) => {
                     let asked = response.headers().get("retry-after").and_then(|value| value.to_str().ok());
                     let wait = asked.and_then(|value| retry_after::seconds(value, SystemTime::now()));
-                    return Err(match wait {
-                        Some(wait) if wait > self.patience.asked => AttemptError::Busy(code, wait).into(),
-                        wait => Failure::Passing { error: status(code, &url, self), wait },
-                    });
+                    if let Some(wait) = wait.filter(|wait| *wait > self.patience.asked) {
+                        let error = AttemptError::Busy(code, wait);
+                        slot.close(&error);
+                        return Err(error.into());
+                    }
+                    let error = status(code, &url, self);
+                    if error.is_refusal() {
+                        slot.refused(&error, self.patience.pause, wait);
+                    }
+                    return Err(Failure::Passing { error, wait });
                 }
                 code => return Err(status(code, &url, self).into()),
             }

@@ -4,12 +4,14 @@
 //! SHA256            TAB  LOCATION     another place of the source with this hash
 //! ${DEBIAN_MIRROR}  TAB  BASE         whatever is in Debian's archive is also below BASE
 //! *                 TAB  BASE         any source is at BASE/SHA256
+//! SHA256            TAB  repacked:pool/…   not a place: Debian has this release with other bytes
 //! ```
 //!
 //! A location is anything that a definition's `ADD` may name. The second kind is for an
 //! archive that keeps what Debian's mirrors delete, at the state of some day; the third for
 //! a folder that `cairn fetch --all` made. `#` starts a comment line; empty lines are
-//! allowed. Places are tried in the file's order. Hashes are sorted so that a change is one
+//! allowed. Snapshot archives are tried last, other places in the file's order.
+//! Hashes are sorted so that a change is one
 //! line. Mirrors are configuration: they never enter a definition digest.
 
 use super::debian::VARIABLE;
@@ -17,10 +19,14 @@ use cairn_core::digest::Digest;
 use cairn_core::text;
 use std::collections::BTreeMap;
 
+pub const REPACKED: &str = "repacked:";
+
 /// Places by what they are for.
 #[derive(Debug, Default, Clone, PartialEq, Eq)]
 pub struct Mirrors {
     by_hash: BTreeMap<Digest, Vec<String>>,
+    /// Paths in Debian's pool by which `cairn update` follows a source.
+    pub repacked: BTreeMap<Digest, String>,
     /// Bases of archives with Debian's files.
     pub debian: Vec<String>,
     /// Bases of folders with sources by hash.
@@ -53,6 +59,10 @@ impl Mirrors {
     fn line(&mut self, line: &str) -> Option<()> {
         let mut words = line.split_whitespace();
         let (what, location) = (words.next()?, words.next()?.to_owned());
+        if let Some(pool) = location.strip_prefix(REPACKED) {
+            self.repacked.insert(text::hash(what)?, pool.to_owned());
+            return Some(());
+        }
         let list = match what {
             VARIABLE => &mut self.debian,
             "*" => &mut self.folders,
@@ -60,6 +70,12 @@ impl Mirrors {
         };
         list.push(location);
         words.next().is_none().then_some(())
+    }
+
+    /// The base of the snapshot archive that the table uses, if any.
+    pub fn snapshot_base(&self) -> Option<&str> {
+        let mut all = self.debian.iter().chain(self.by_hash.values().flatten());
+        all.find_map(|url| Some(crate::snapshot::split(url)?.0))
     }
 
     /// The places for one hash, in order.

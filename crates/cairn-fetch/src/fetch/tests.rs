@@ -363,3 +363,28 @@ fn when_no_place_has_a_source_every_place_is_named() {
         assert!(text.contains(&format!("\n  {place}: 404 Not Found")), "{text}");
     }
 }
+
+#[test]
+fn a_host_that_keeps_refusing_is_left_alone() {
+    for (answer, most) in
+        [("509 Busy\r\nRetry-After: 0", 6), ("429 Busy\r\nRetry-After: 3600", 1), ("502 Down", 12)]
+    {
+        let server = serve(move |_, _, s| status(s, answer));
+        let fetcher = impatient();
+        let errors: Vec<_> = (0..10).map(|_| fetch(&server.url, &fetcher).0.expect_err("refused")).collect();
+        assert!(errors[9].to_string().contains("left alone"), "{}", errors[9]);
+        assert_eq!(server.lines.lock().expect("no panic").len(), most, "{answer}");
+    }
+}
+
+#[test]
+fn the_snapshot_archive_is_spared_while_upstream_has_the_file() {
+    let (archive, upstream) = (serve(|_, _, s| whole(s, BODY)), serve(|_, _, s| whole(s, BODY)));
+    let mut fetcher = impatient();
+    fetcher.debian_mirror = Some("file:/nowhere".to_owned());
+    let (hex, dated) = (Digest::of(BODY).hex(), archive.url.replace("x.tar", "20260101T000000Z/pool/x.tar"));
+    fetcher.mirrors =
+        Mirrors::parse(&format!("{hex}\t{dated}\n{hex}\t{}\n", upstream.url)).expect("a good table");
+    fetch("${DEBIAN_MIRROR}/pool/x.tar", &fetcher).0.expect("fetched from upstream");
+    assert!(archive.lines.lock().expect("no panic").is_empty());
+}

@@ -1,114 +1,162 @@
-//! Indexes of source packages where the machine's apt has none, which is Debian's default.
+//! Debian's indexes, downloaded into a directory of ours.
 //!
-//! ```text
-//! FOLDER/etc/      the machine's archives, each `deb` as `deb-src`
-//! FOLDER/lists/    what apt downloaded from them, at most a day ago
-//! ```
-//!
-//! apt does all of it, with its own keys and proxies; its configuration stays as it is.
+//! apt does all of it, with its keys and proxies. The machine's configuration and lists stay as they are.
 
-use std::ffi::OsStr;
-use std::fs;
-use std::io;
+use super::suites::{self, Suite};
+use super::{Query, field};
+use crate::{apt, date};
+use cairn_core::report::Report;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::process::{Command, Stdio};
+use std::time::UNIX_EPOCH;
+use std::{fs, io};
 
-use crate::apt;
-
-/// How old an index may be.
-const FRESH: Duration = Duration::from_secs(24 * 60 * 60);
-
-/// apt's options for the indexes below `folder`, which are downloaded if they are old.
-///
-/// # Errors
-///
-/// If apt cannot download them, or there is no place for them.
-pub(super) fn options(folder: &Path) -> io::Result<Vec<String>> {
-    let at = |name: &str| folder.join(name).display().to_string();
-    for name in ["etc", "lists/partial", "cache/archives/partial"] {
-        fs::create_dir_all(folder.join(name))?;
-    }
-    let options = vec![
-        "-oDir::Etc::sourcelist=/dev/null".to_owned(),
-        format!("-oDir::Etc::sourceparts={}", at("etc")),
-        format!("-oDir::State::lists={}", at("lists")),
-        format!("-oDir::Cache={}", at("cache")),
-    ];
-    let changed = copy_archives(&folder.join("etc"))?;
-    let done = folder.join("updated");
-    let age =
-        done.metadata().and_then(|done| done.modified()).map(|then| SystemTime::now().duration_since(then));
-    if changed || !age.is_ok_and(|age| age.is_ok_and(|age| age < FRESH)) {
-        let update: Vec<&str> = options.iter().map(String::as_str).chain(["-qq", "update"]).collect();
-        apt::apt(&update)?;
-        fs::write(done, "")?;
-    }
-    Ok(options)
+/// One downloaded index.
+pub(super) struct List {
+    pub file: PathBuf,
+    pub is_binary: bool,
+    pub date: u64,
+    suite: String,
+    has_expired: bool,
 }
 
-/// Writes the machine's archives to `etc`; says whether they are others than before.
-fn copy_archives(etc: &Path) -> io::Result<bool> {
-    let mut changed = false;
-    for file in configured()? {
-        let Some(name) = file.file_name() else { continue };
-        let deb822 = file.extension() == Some(OsStr::new("sources"));
-        let text = fs::read_to_string(&file)?;
-        let text = if deb822 { from_stanzas(&text) } else { from_lines(&text) };
-        let copy = etc.join(name);
-        if fs::read_to_string(&copy).unwrap_or_default() != text {
-            fs::write(copy, text)?;
-            changed = true;
+/// Downloads what has changed. Returns the indexes, and the suites that are not up to date.
+pub(super) fn refresh(
+    directory: &Path,
+    query: &Query,
+    report: &dyn Report,
+) -> io::Result<(Vec<List>, BTreeSet<String>)> {
+    let mut suites = suites::wanted(&query.releases)?;
+    report.note("Refreshing Debian's indexes");
+    let (mut lists, mut errors) = update(directory, &suites, query)?;
+    let lacks = |lists: &[List], name: &str| !lists.iter().any(|list| list.suite == name && !list.is_binary);
+    let is_absent = |error: &String| error.starts_with("404") || error.starts_with("File not found");
+    let mut renamed = Vec::new();
+    for suite in suites.iter_mut().filter(|suite| errors.get(&suite.name).is_some_and(is_absent)) {
+        if let Some(alias) = suite.alias.filter(|_| lacks(&lists, &suite.name)) {
+            alias.clone_into(&mut suite.name);
+            renamed.push(suite.clone());
         }
     }
-    Ok(changed)
-}
-
-/// The files in which the machine's archives are configured.
-fn configured() -> io::Result<Vec<PathBuf>> {
-    let places = apt::run(
-        "apt-config",
-        &["shell", "LIST", "Dir::Etc::sourcelist/f", "PARTS", "Dir::Etc::sourceparts/d"],
-    )?;
-    let place = |name: &str| places.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix('='));
-    let place = |name: &str| place(name).map(|path| PathBuf::from(path.trim_matches('\'')));
-    let mut files: Vec<PathBuf> = place("LIST").into_iter().filter(|list| list.is_file()).collect();
-    if let Some(parts) = place("PARTS").filter(|parts| parts.is_dir()) {
-        for entry in fs::read_dir(parts)? {
-            let path = entry?.path();
-            if path.extension().is_some_and(|ending| ending == "list" || ending == "sources") {
-                files.push(path);
+    if !renamed.is_empty() {
+        let (more_lists, more_errors) = update(directory, &renamed, query)?;
+        lists.extend(more_lists);
+        errors.extend(more_errors);
+    }
+    if lists.iter().all(|list| list.is_binary) {
+        return Err(io::Error::other(
+            errors.into_values().next().unwrap_or_else(|| "its archives have none".to_owned()),
+        ));
+    }
+    let (mut outdated, mut absent) = (BTreeSet::new(), Vec::new());
+    for Suite { name, is_configured, .. } in &suites {
+        let expired = lists.iter().find(|list| list.suite == *name && list.has_expired);
+        let problem = match (errors.get(name), expired) {
+            (Some(error), _) if is_absent(error) && !is_configured && lacks(&lists, name) => {
+                absent.push(name.as_str());
+                continue;
             }
+            (Some(error), _) => format!("could not be refreshed: {error}"),
+            (None, Some(list)) => {
+                format!("has expired: your mirror's copy is from {}", &date::hour_stamp(list.date)[..8])
+            }
+            (None, None) => continue,
+        };
+        report.note(&format!("The index of {name} {problem}"));
+        outdated.insert(name.clone());
+    }
+    if !absent.is_empty() {
+        report.note(&format!("apt's archives do not have {}", absent.join(", ")));
+    }
+    Ok((lists, outdated))
+}
+
+/// One `apt-get update`. Returns the indexes, and apt's errors by suite.
+fn update(
+    directory: &Path,
+    suites: &[Suite],
+    query: &Query,
+) -> io::Result<(Vec<List>, BTreeMap<String, String>)> {
+    for name in ["suites", "lists/partial", "cache/archives/partial"] {
+        fs::create_dir_all(directory.join(name))?;
+    }
+    let stanzas: String = suites.iter().map(|suite| suite.stanza(!query.binaries.is_empty())).collect();
+    fs::write(directory.join("suites/debian.sources"), stanzas)?;
+    // The machine's hooks are for its own lists.
+    fs::write(directory.join("apt.conf"), "#clear APT::Update;\n")?;
+    let at = |option: &str, name: &str| format!("{option}={}", directory.join(name).display());
+    let places = [
+        at("-c", "apt.conf"),
+        at("-oDir::Etc::sourceparts", "suites"),
+        at("-oDir::State::lists", "lists"),
+        at("-oDir::Cache", "cache"),
+    ];
+    let mut options = vec![
+        "-oDir::Etc::sourcelist=/dev/null",
+        "-oDir::State::status=/dev/null",
+        "-oAPT::Get::List-Cleanup=false",
+        "-oAcquire::GzipIndexes=true",
+        "-oquiet=1",
+    ];
+    options.extend(places.iter().map(String::as_str));
+    // A suite that fails must not hide the others, so the exit status says nothing.
+    let output = Command::new("apt-get")
+        .args(&options)
+        .args(["-opkgCacheFile::Generate=false", "update"])
+        .env("LC_ALL", "C")
+        .stdin(Stdio::null())
+        .output()?;
+    let mut errors = errors(&String::from_utf8_lossy(&output.stdout));
+    // An expired or altered Release file is reported only here.
+    for error in String::from_utf8_lossy(&output.stderr).lines().filter_map(|line| line.strip_prefix("E: ")) {
+        let is_meant = |suite: &&Suite| {
+            error.split([' ', '/']).any(|word| word == suite.name) || output.stdout.is_empty()
+        };
+        for suite in suites.iter().filter(is_meant) {
+            errors.entry(suite.name.clone()).or_insert_with(|| error.to_owned());
         }
     }
-    Ok(files)
+    // Only the names are wanted, and apt would first parse every list that it finds.
+    let no_lists = at("-oDir::State::lists", "suites");
+    options.push(&no_lists);
+    options.extend(["indextargets", "--no-release-info", "--format", "$(RELEASE)\t$(METAKEY)\t$(FILENAME)"]);
+    // Without a network, the machine's own lists are better than none.
+    let directories = [directory.join("lists"), apt::path("Dir::State::lists/d")?];
+    let find = |target: &str| directories.iter().find_map(|directory| list(directory, target));
+    Ok((apt::apt(&options)?.lines().filter_map(find).collect(), errors))
 }
 
-/// `Types: deb` of each stanza as `Types: deb-src`.
-fn from_stanzas(text: &str) -> String {
-    let is_types = |line: &str| line.to_ascii_lowercase().starts_with("types:");
-    text.lines()
-        .map(|line| if is_types(line) { "Types: deb-src\n".to_owned() } else { format!("{line}\n") })
-        .collect()
+/// ```text
+/// Err:3 http://deb.example/debian sid/main Sources
+///   404  Not Found [IP: 192.0.2.1 80]
+/// ```
+fn errors(output: &str) -> BTreeMap<String, String> {
+    let error = |(line, reason): (&str, &str)| {
+        let suite = line.strip_prefix("Err:")?.split(' ').nth(2)?;
+        let suite = if suite.ends_with('/') { suite } else { suite.split('/').next()? };
+        Some((suite.to_owned(), reason.split(" [IP: ").next()?.trim().to_owned()))
+    };
+    output.lines().zip(output.lines().skip(1)).filter_map(error).collect()
 }
 
-/// Each line `deb …` as `deb-src …`, and no other.
-fn from_lines(text: &str) -> String {
-    let archives = text.lines().filter_map(|line| line.trim_start().strip_prefix("deb"));
-    archives.filter(|rest| rest.starts_with([' ', '\t'])).map(|rest| format!("deb-src{rest}\n")).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_machines_archives_are_asked_for_their_sources() {
-        let stanzas =
-            "# main\nTypes: deb\nURIs: http://m/debian\nSuites: x\nSigned-By: /k.gpg\n\ntypes: deb deb-src\n";
-        let want =
-            "# main\nTypes: deb-src\nURIs: http://m/debian\nSuites: x\nSigned-By: /k.gpg\n\nTypes: deb-src\n";
-        assert_eq!(from_stanzas(stanzas), want);
-        let lines = "# deb http://no/ x main\ndeb [signed-by=/k] http://m/debian x main\ndeb-src http://m/debian x main\n";
-        assert_eq!(from_lines(lines), "deb-src [signed-by=/k] http://m/debian x main\n");
-    }
+/// The index that a line of `apt-get indextargets` describes, if `directory` has it and it is Debian's.
+fn list(directory: &Path, target: &str) -> Option<List> {
+    let mut fields = target.split('\t');
+    let (suite, key) = (fields.next()?, fields.next()?.replace('/', "_"));
+    let (prefix, _) = fields.next()?.rsplit('/').next()?.rsplit_once(&key)?;
+    let existing = |name: &str| Some(directory.join(format!("{prefix}{name}"))).filter(|file| file.is_file());
+    let file = ["", ".lz4", ".zst", ".gz", ".xz", ".bz2"]
+        .iter()
+        .find_map(|ending| existing(&format!("{key}{ending}")))?;
+    let release = fs::read_to_string(existing("InRelease").or_else(|| existing("Release"))?).ok()?;
+    let now = UNIX_EPOCH.elapsed().ok()?.as_secs();
+    let time = |name| field(&release, name).and_then(date::parse).unwrap_or(now);
+    field(&release, "Origin")?.starts_with("Debian").then(|| List {
+        file,
+        is_binary: key.ends_with("Packages"),
+        date: time("Date"),
+        suite: suite.to_owned(),
+        has_expired: time("Valid-Until") < now,
+    })
 }

@@ -61,7 +61,7 @@ fn disagreement(ours: &Use<'_>, theirs: &Use<'_>) -> Option<String> {
 
 /// Whether a package keeps its own version. One that is named after its branch, like `go-1.24`, does.
 /// So does `linux-headers`, or every fix in the kernel would rebuild what uses its headers.
-fn is_pinned(name: &Name) -> bool {
+pub(crate) fn is_pinned(name: &Name) -> bool {
     let is_pin = |text: &str| text == "headers" || text.chars().all(|c| c.is_ascii_digit() || c == '.');
     PINNED.contains(&name.group()) || name.base().rsplit_once('-').is_some_and(|(_, last)| is_pin(last))
 }

@@ -7,14 +7,19 @@ use super::Finding;
 use crate::archive::Limits;
 use crate::deletions;
 use crate::fixes::Fixes;
-use crate::opaque::review;
+use crate::new::locked;
+use crate::opaque::{Unexplained, review};
 use crate::opaque_list::{self, Line};
 use crate::scan::{self, Found};
 use cairn_build::sources::scan_key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::parallel;
+use cairn_core::plan::SourceUrl;
 use cairn_core::store::Store;
 use cairn_core::tree::{OPAQUE, Package, read_text};
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
 
 /// What is to be said about the sources of one package.
 #[derive(Default)]
@@ -26,30 +31,122 @@ pub struct Sources {
     pub unseen: Vec<String>,
 }
 
+/// Scans the sources that have not been scanned yet, on all CPUs. `start` gets their number, and returns what is
+/// called with the size of each finished one.
+pub fn scan_all<F: Fn(u64) + Sync>(packages: &[&Package], store: &Store, start: impl FnOnce(usize) -> F) {
+    let all: BTreeSet<&Digest> = packages.iter().flat_map(|package| package.needs.sources.keys()).collect();
+    let new = all.into_iter().filter(|checksum| !matches!(store.get_step(&scan_key(checksum)), Ok(Some(_))));
+    let mut new: Vec<_> = new
+        .filter_map(|checksum| Some((store.source_path(checksum).metadata().ok()?.len(), checksum)))
+        .collect();
+    // The largest first, so that no CPU is idle at the end.
+    new.sort_by_key(|(size, _)| Reverse(*size));
+    let finished = start(new.len());
+    parallel::map(&new, parallel::cpus(), |(size, checksum)| {
+        // `lint` meets a failure again, and reports it.
+        let _ = look(store, checksum);
+        finished(*size);
+    });
+}
+
 pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let mut sources = Sources::default();
-    let mut found = Vec::new();
+    let (listed, removed) = (list(package)?, deletions::patterns(&package.recipe));
+    let mut idle: BTreeSet<usize> = listed.iter().map(|line| line.number).collect();
+    let place = format!("packages/{}/{OPAQUE}", package.name);
+    let is_list = is_list(package);
     for (checksum, source) in &package.needs.sources {
+        let Some(found) = sources.files(package, store, checksum, &source.url)? else { continue };
+        let member = is_list.then(|| member_name(&source.url)).flatten();
+        let lines = match &member {
+            Some(member) => listed.iter().filter_map(|line| line.below(member)).collect(),
+            None => listed.clone(),
+        };
+        let review = review(&found, &removed, &lines)
+            .map_err(|bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name)))?;
+        sources.data += review.data;
+        for line in lines.iter().filter(|line| !review.idle.contains(&line.number)) {
+            idle.remove(&line.number);
+        }
+        sources.findings.extend(review.unexplained.into_iter().map(|Unexplained { path, what }| {
+            let (path, what) = match &member {
+                Some(member) => (format!("{member}/{path}").trim_end_matches('/').to_owned(), what),
+                None if package.needs.sources.len() > 1 => {
+                    (path, format!("{what}, in {}", source.url.file_name()))
+                }
+                None => (path, what),
+            };
+            finding(
+                place.clone(),
+                format!("{path}: {what}: neither deleted before use nor explained"),
+                format!("delete it before the build with `rm -r`, or add the line `{path}  REASON` here"),
+            )
+        }));
+    }
+    // A source that was not seen may have what a line is about.
+    if sources.unseen.is_empty() {
+        let hint = if is_list {
+            "delete it, or begin its path with the NAME-VERSION/ that it is about"
+        } else {
+            "delete it"
+        };
+        sources.findings.extend(idle.into_iter().map(|number| {
+            let message = "this line matches no file of the sources".to_owned();
+            finding(format!("{place}:{number}"), message, hint.to_owned())
+        }));
+    }
+    sources.findings.extend(missing_fixes(package, store));
+    Ok(sources)
+}
+
+impl Sources {
+    /// The files of one source that are not text. If there is no such list, the reason is recorded.
+    fn files(
+        &mut self,
+        package: &Package,
+        store: &Store,
+        checksum: &Digest,
+        url: &SourceUrl,
+    ) -> Result<Option<Vec<Found>>> {
+        // A source that is not an archive contains no paths, so its own name is shown.
+        let named =
+            |file: Found| if file.path.is_empty() { Found { path: url.file_name(), ..file } } else { file };
         match look(store, checksum)? {
-            None => sources.unseen.push(source.url.to_string()),
-            // A source that is not an archive contains no paths, so its own name is shown.
-            Some(Ok(files)) => found.extend(files.into_iter().map(|file| match file.path.is_empty() {
-                true => Found { path: source.url.file_name(), ..file },
-                false => file,
-            })),
-            Some(Err(why)) => sources.findings.push(finding(
+            Some(Ok(files)) => return Ok(Some(files.into_iter().map(named).collect())),
+            None => self.unseen.push(url.to_string()),
+            Some(Err(why)) => self.findings.push(finding(
                 format!("packages/{}/Containerfile", package.name),
-                format!("{}: cannot be read: {why}", source.url),
+                format!("{url}: cannot be read: {why}"),
                 "use another archive of the same sources".to_owned(),
             )),
         }
+        Ok(None)
     }
+}
+
+/// Whether a package is a list of other people's packages, which changes with every lock file.
+fn is_list(package: &Package) -> bool {
+    package.name.group() == "crates" || locked::heading(package).is_some()
+}
+
+/// `ring-0.17.14`: what the lines of `opaque` for one member of a list begin with.
+fn member_name(url: &SourceUrl) -> Option<String> {
+    let SourceUrl::Registry { path, .. } = url else { return None };
+    let file = url.file_name();
+    let stem =
+        [".crate", ".tgz", ".tar.gz"].iter().find_map(|ending| file.strip_suffix(ending)).unwrap_or(&file);
+    let scope = path.split_inclusive('/').next().filter(|first| first.starts_with('@'));
+    Some(format!("{}{stem}", scope.unwrap_or_default()))
+}
+
+fn missing_fixes(package: &Package, store: &Store) -> Vec<Finding> {
+    let mut findings = Vec::new();
     let fixes = package.needs.sources.iter().filter(|(_, source)| is_fixes(&source.url.file_name()));
     for (checksum, source) in fixes {
         let Ok(file) = store.open_source(checksum) else { continue };
         // What cannot be read is said above.
         let Ok(Some(fixes)) = Fixes::read(file) else { continue };
-        sources.findings.extend(fixes.missing(&package.recipe.text).into_iter().map(|number| {
+        findings.extend(fixes.missing(&package.recipe.text).into_iter().map(|number| {
             let message = format!("{number} is fixed in {}, and not here", source.url.file_name());
             let hint =
                 "debian-fixes with a pattern for its patch, or a comment that says why it does not matter";
@@ -61,28 +158,7 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
             )
         }));
     }
-    let listed = list(package)?;
-    let removed = deletions::patterns(&package.recipe);
-    let review = review(&found, &removed, &listed)
-        .map_err(|bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name)))?;
-    sources.data = review.data;
-    let place = format!("packages/{}/{OPAQUE}", package.name);
-    sources.findings.extend(review.unexplained.into_iter().map(|one| {
-        finding(
-            place.clone(),
-            format!("{}: {}: neither deleted before use nor explained", one.path, one.what),
-            format!("delete it before the build with `rm -r`, or add the line `{}  REASON` here", one.path),
-        )
-    }));
-    // A source that was not seen may have what a line is about.
-    if sources.unseen.is_empty() {
-        let idle = review.idle.into_iter();
-        sources.findings.extend(idle.map(|number| {
-            let message = "this line matches no file of the sources".to_owned();
-            finding(format!("{place}:{number}"), message, "delete it".to_owned())
-        }));
-    }
-    Ok(sources)
+    findings
 }
 
 /// Debian's part of a source package.

@@ -12,17 +12,19 @@
 //! COPY --from=fetch . /
 //! ```
 
-use crate::lock::{self, Hash, Lock, Locked};
+use crate::Context;
+use crate::lock::{self, Hash, Lock, Locked, Options};
+use cairn_build::steps::Key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::parallel;
 use cairn_core::plan::{Registry, SourceUrl};
-use cairn_core::store::Store;
-use cairn_core::tree::Name;
-use cairn_fetch::fetch::unhashed;
+use cairn_core::text::{redact, visible_line};
+use cairn_core::tree::{Name, Package};
+use cairn_fetch::fetch::MAX_DOWNLOADS;
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::fs::{self, File};
-use std::io;
+use std::fs;
 use std::path::Path;
 
 /// A definition, and how many files it names.
@@ -34,61 +36,96 @@ pub struct List {
     pub folder: &'static str,
 }
 
-/// Whether this is a lock file, and no archive.
+/// What the first line of a list says.
+const MARK: &str = "writes this list again";
+
+/// Whether this is a list of dependencies rather than an archive.
 pub fn is_lock(file: &Path) -> bool {
-    file.file_name().and_then(|name| name.to_str()).is_some_and(lock::is_lock) && file.is_file()
+    let name = file.file_name().unwrap_or_default().to_string_lossy();
+    (lock::is_lock(&name) || lock::conversion(&name).is_some()) && file.is_file()
 }
 
-/// Writes the definition of `name` from a lock file. Where that knows no SHA-256, files are downloaded.
-pub fn list(name: &Name, file: &Path, store: &Store, told: &mut dyn FnMut(&str)) -> Result<List> {
-    let text = fs::read_to_string(file).map_err(doing(format!("read {}", file.display())))?;
-    let lock = lock::read(&text);
-    let lock = lock.map_err(|e| Failure::failed(format!("cannot use {}", file.display())).because(&e))?;
-    let mut sources = BTreeMap::new();
-    for locked in &lock.files {
-        let url: SourceUrl = locked.location.parse().map_err(|expected| {
-            Failure::failed(format!("{} is not a source: expected {expected}", locked.location))
-        })?;
-        let digest = match &locked.hash {
-            Hash::Sha256(digest) => *digest,
-            Hash::Sha512(_) => {
-                told(&locked.location);
-                downloaded(locked, store)?
-            }
-        };
-        sources.insert(locked.location.clone(), (url, digest));
-    }
+/// The first line of a package that was made from a lock file.
+pub fn heading(package: &Package) -> Option<&str> {
+    package.recipe.text.lines().next().filter(|line| line.contains(MARK))
+}
+
+/// Makes the definition of `name` from a lock file.
+pub fn list(context: &Context<'_>, name: &Name, file: &Path, omit_dev: bool) -> Result<List> {
     let kind = file.file_name().unwrap_or_default().to_string_lossy();
-    let folder = sources.values().next().map_or("/", |(url, _)| top_folder(url));
-    Ok(List { recipe: recipe(name, &kind, &lock, &sources), test: test(name), count: sources.len(), folder })
+    if let Some(command) = lock::conversion(&kind) {
+        return Err(Failure::usage(format!("{kind} is not a lock file that cairn reads")).hint(command));
+    }
+    let text = fs::read_to_string(file).map_err(doing(format!("read {}", file.display())))?;
+    from_text(context, name, &visible_line(&*kind), &text, omit_dev)
 }
 
-/// The SHA-256 of a file that the registry has, once it is what the lock file says. It stays in the store.
-fn downloaded(locked: &Locked, store: &Store) -> Result<Digest> {
-    let what = || format!("download {}", locked.location);
-    let folder = store.tmp_dir().map_err(doing("use the store"))?;
-    let part = folder.path().join("file");
-    unhashed(&locked.location, &part)
-        .map_err(|e| Failure::failed(format!("cannot {}", what())).because(&e))?;
-    let open = || File::open(&part).map_err(doing(what()));
-    let digest = locked.hash.digest(open()?).map_err(doing(what()))?;
-    let digest = digest.ok_or_else(|| {
-        Failure::failed(format!("{} is not the file that the lock file names", locked.location))
-    })?;
-    let mut writer = store.source_writer().map_err(doing(what()))?;
-    io::copy(&mut open()?, &mut writer).map_err(doing(what()))?;
-    writer.commit(Some(digest)).map_err(doing(what()))?;
+/// The same from the text of a file called `kind`. Where that has no SHA-256, files are downloaded.
+pub fn from_text(context: &Context<'_>, name: &Name, kind: &str, text: &str, omit_dev: bool) -> Result<List> {
+    let lock =
+        lock::read(text, Options { project: name.base(), omit_dev }).map_err(doing(format!("use {kind}")))?;
+    lock.remarks.iter().for_each(|remark| context.report.note(&format!("{name}: {}", visible_line(remark))));
+    let in_tree = context.tree.packages.values().flat_map(|package| &package.needs.sources);
+    let in_tree: BTreeMap<&SourceUrl, Digest> =
+        in_tree.map(|(digest, source)| (&source.url, *digest)).collect();
+    let sources = parallel::map(&lock.files, MAX_DOWNLOADS, |locked| {
+        let url: SourceUrl = locked.location.parse().map_err(|expected| {
+            Failure::failed(format!("{:?} is not a source: expected {expected}", locked.location))
+        })?;
+        let digest = sha256(context, locked, in_tree.get(&url).copied())?;
+        Ok((locked.location.clone(), (url, digest)))
+    });
+    let sources = sources.into_iter().collect::<Result<BTreeMap<_, _>>>()?;
+    let folder = sources.values().next().map_or("/", |(url, _)| top_folder(url));
+    Ok(List {
+        recipe: recipe(name, kind, omit_dev, &lock, &sources),
+        test: test(name),
+        count: sources.len(),
+        folder,
+    })
+}
+
+/// The SHA-256 of the file that the lock file means. `likely` is what a definition has for the same location.
+fn sha256(context: &Context<'_>, locked: &Locked, likely: Option<Digest>) -> Result<Digest> {
+    let (store, location) = (context.store, &locked.location);
+    let mut key = Key::new("locked file");
+    match &locked.hash {
+        Hash::Sha256(digest) => return Ok(*digest),
+        Hash::Sha512(bytes) | Hash::Sha1(bytes) => key.bytes(bytes),
+    };
+    let key = key.finish();
+    let checked = |digest: Digest| locked.hash.digest(store.open_source(&digest).ok()?).ok()?;
+    let earlier = || String::from_utf8(store.get_step(&key).ok()??).ok()?.parse().ok();
+    if let Some(digest) = likely.into_iter().chain(earlier()).find_map(checked) {
+        return Ok(digest);
+    }
+    context.report.note(location);
+    let digest = checked(context.download_unhashed(location)?)
+        .ok_or_else(|| Failure::failed(format!("{location} is not the file that the lock file names")))?;
+    store.put_step(&key, digest.to_string().as_bytes()).map_err(doing("write to the store"))?;
     Ok(digest)
 }
 
-fn recipe(name: &Name, file: &str, lock: &Lock, sources: &BTreeMap<String, (SourceUrl, Digest)>) -> String {
-    let version = lock.version.as_deref().filter(|version| !version.is_empty()).unwrap_or("1");
+fn recipe(
+    name: &Name,
+    file: &str,
+    omit_dev: bool,
+    lock: &Lock,
+    sources: &BTreeMap<String, (SourceUrl, Digest)>,
+) -> String {
+    let version = lock.version.as_deref().unwrap_or("1");
     let mut text = format!(
-        "# {base}: the {count} packages that {file} names. `cairn update --lock {file} {name}` writes this list again.\n\
-         FROM scratch AS meta\n\
+        "# {base}: the {count} packages that {file} names. `cairn update --lock {file}{option} {name}` {MARK}.\n\
+         {remarks}FROM scratch AS meta\n\
          ARG VERSION={version}\n\
          LABEL org.opencontainers.image.version=${{VERSION}} org.opencontainers.image.licenses=NOASSERTION\n\
          FROM scratch AS fetch\n",
+        option = if omit_dev { " --omit-dev" } else { "" },
+        remarks = lock
+            .remarks
+            .iter()
+            .map(|remark| format!("# {}.\n", visible_line(redact(remark))))
+            .collect::<String>(),
         base = name.base(),
         count = sources.len(),
     );
@@ -148,7 +185,7 @@ mod tests {
             location("${PYPI_MIRROR}/source/a/a/a-1.0.0.tar.gz"),
         ]);
         let name = "crates/x".parse().expect("a name");
-        let text = recipe(&name, "Cargo.lock", &Lock::default(), &sources);
+        let text = recipe(&name, "Cargo.lock", false, &Lock::default(), &sources);
         let parsed = parse("Containerfile", &text).unwrap_or_else(|error| panic!("{error}"));
         let needs = needs(&parsed, &BTreeMap::new()).unwrap_or_else(|error| panic!("{error}"));
         assert_eq!(needs.sources.len(), 3, "{text}");

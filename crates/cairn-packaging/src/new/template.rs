@@ -87,7 +87,12 @@ impl Draft<'_> {
     /// The address and the name of the file with `${VERSION}` in them.
     fn source(&self) -> (String, String) {
         let url = self.url.replace(self.version, "${VERSION}");
-        let file = url.rsplit('/').next().unwrap_or_default().to_owned();
+        let file = url
+            .split(['?', '#'])
+            .next()
+            .and_then(|path| path.rsplit('/').next())
+            .unwrap_or_default()
+            .to_owned();
         (url, file)
     }
 

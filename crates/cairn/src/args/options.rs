@@ -210,6 +210,10 @@ pub struct Fetch {
     /// Write every source of the tree to DIR, named by its hash: for CAIRN_SOURCES, or to publish
     #[arg(long, value_name = "DIR", conflicts_with = "names")]
     pub all: Option<PathBuf>,
+    /// Save a mirror for all later commands, and download nothing. KIND is debian (the default), crates, npm,
+    /// pypi or tree. An empty URL removes the setting
+    #[arg(long, value_name = "[KIND=]URL", conflicts_with_all = ["names", "all"])]
+    pub set_mirror: Option<String>,
 }
 
 #[derive(Debug, Args)]

@@ -55,6 +55,9 @@ pub struct New {
     /// The URL that the definition gives for a local file
     #[arg(long, value_name = "URL")]
     pub url: Option<String>,
+    /// Leave out the packages that npm's lock file marks as only for development
+    #[arg(long)]
+    pub omit_dev: bool,
 }
 
 #[derive(Debug, Args)]
@@ -64,10 +67,25 @@ pub struct Update {
     /// Change the definitions instead of printing the changes
     #[arg(long)]
     pub write: bool,
-    /// Only Debian's fixes for the versions in use
+    /// Also build and test each update, record its digests, and commit it
+    #[arg(long)]
+    pub commit: bool,
+    /// Move one package to this version instead of the newest
+    #[arg(long, value_name = "VERSION", requires = "names", conflicts_with = "fixes")]
+    pub to: Option<String>,
+    /// The source that --to is about [default: the one that has the package's version]
+    #[arg(long, value_name = "NAME", requires = "to")]
+    pub source: Option<String>,
+    /// Only add the missing snapshot of each Debian source to mirrors.tsv
+    #[arg(long, conflicts_with_all = ["write", "commit", "fixes", "to", "lock"])]
+    pub mirrors: bool,
+    /// Only newer releases and patches of the branches in use
     #[arg(long)]
     pub fixes: bool,
     /// Write the package's list of sources again from a lock file: Cargo.lock, package-lock.json, pylock.toml…
-    #[arg(long, value_name = "FILE", requires = "names", conflicts_with_all = ["write", "fixes"])]
+    #[arg(long, value_name = "FILE", requires = "names", conflicts_with_all = ["write", "commit", "fixes", "to"])]
     pub lock: Option<PathBuf>,
+    /// Leave out the packages that npm's lock file marks as only for development
+    #[arg(long, requires = "lock")]
+    pub omit_dev: bool,
 }

@@ -4,15 +4,13 @@ use crate::args::{Build, Global, Names};
 use crate::commands::{finished, stage};
 use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, count, duration, milliseconds, print_json};
-use crate::project::Project;
 use crate::remote::{self, Farm, JOBS};
 use crate::session;
-use crate::sources::StoreSources;
 use cairn_build::reproduce::{Same, conditions};
-use cairn_build::{Built, Engine, Event};
+use cairn_build::{Built, Engine};
 use cairn_core::graph;
 use cairn_core::json::Value;
-use cairn_core::tree::{Name, Package, Tree};
+use cairn_core::tree::{Name, Tree};
 use rustix::process::{Signal, set_parent_process_death_signal};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -56,9 +54,10 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
             engine.options.jobs = args.how.jobs.map_or(JOBS, usize::from);
         }
         let built = if args.keep_going {
+            session::try_fetch(global, &engine, &targets, args.how.offline, output)?;
             keep_going(&mut engine, &targets, output)?
         } else {
-            fetch(global, &engine, &targets, args.how.offline)?;
+            session::fetch(global, &engine, &targets, args.how.offline, output)?;
             session::run(&engine, &targets)?
         };
         let recorded = show(&engine, &targets, &built, output);
@@ -115,39 +114,6 @@ fn above(tree: &Tree, name: &Name, targets: &[Name]) -> Result<BTreeSet<Name>> {
         }
     }
     Ok(above)
-}
-
-/// Has all sources here before hours of compiling. A package that was begun has what it needs.
-fn fetch(global: &Global, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
-    let begun = |name: &Name| {
-        let steps = engine.look(name, None).map(|part| part.steps).unwrap_or_default();
-        !engine.options.no_cache && steps.iter().any(|step| step.seconds.is_some())
-    };
-    let left = engine.unfinished(targets).map_err(|e| session::failure(&e))?;
-    let lacks_source = |name: &Name| {
-        engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
-    };
-    let left: Vec<&Package> = left
-        .iter()
-        .filter(|name| lacks_source(name) && !begun(name))
-        .map(|name| &engine.tree.packages[name])
-        .collect();
-    if left.is_empty() {
-        return Ok(());
-    }
-    let sources = StoreSources::new(&Project::find(global)?, engine.store.clone(), offline)?;
-    let ready = sources.ready(left.iter().copied(), |package, location, bytes, total| {
-        let (package, location) = (package.clone(), location.to_string());
-        engine.progress.event(&Event::Fetch { package, location, bytes, total });
-    });
-    ready.inspect_err(|_| {
-        let lacks = |package: &&&Package| {
-            package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err())
-        };
-        for package in left.iter().filter(lacks) {
-            engine.progress.event(&Event::PackageFailed { package: package.name.clone() });
-        }
-    })
 }
 
 /// Prints the images; gives a sentence that says whether they are the recorded ones.

@@ -3,18 +3,21 @@
 use crate::args::Global;
 use crate::error::{Failure, Result, doing};
 use crate::output::Output;
-use crate::project;
+use crate::project::{self, Project};
+use crate::sources;
 use cairn_build::drivers::Foreign;
 use cairn_core::json::Value;
+use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::store::TempDir;
-use cairn_fetch::fetch::debian;
+use cairn_fetch::fetch::{Mirrors, client, debian, has_client};
+use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
 use std::path::Path;
 
 pub fn run(global: &Global, output: Output) -> Result<()> {
     let (store, place) = store(global);
     let mut checks = probe(place.as_ref().map_or(&std::env::temp_dir(), |place| place.path()));
-    checks.push(debian());
+    checks.extend(sources(global));
     checks.push(store);
     checks.extend([Foreign::Docker, Foreign::Podman, Foreign::Buildah].map(engine));
     for check in &checks {
@@ -50,10 +53,38 @@ fn show(check: &Check, output: Output) {
     }
 }
 
-/// Sources that only Debian carries.
-fn debian() -> Check {
-    let state = debian::state(std::env::var("DEBIAN_MIRROR").ok().as_deref());
-    Check { name: "sources from Debian", found: state.found, ok: state.ok, fix: state.fix }
+/// Where each kind of source would come from.
+fn sources(global: &Global) -> Vec<Check> {
+    let name = "sources from Debian";
+    let settings = match settings::mirrors() {
+        Ok(settings) => settings,
+        Err(failure) => return vec![Check { name, found: failure.line(), ok: false, fix: None }],
+    };
+    // Outside a tree there is nothing to download yet.
+    let fallback = Project::find(global).ok().is_none_or(|project| {
+        sources::fetcher(&project)
+            .is_ok_and(|fetcher| !fetcher.folders.is_empty() || fetcher.mirrors != Mirrors::default())
+    });
+    let state = debian::state(settings.get(DEBIAN_MIRROR).map(String::as_str), fallback);
+    let mut checks = vec![Check { name, found: state.found, ok: state.ok, fix: state.fix }];
+    for (registry, name) in [
+        (Registry::Crates, "sources of Rust crates"),
+        (Registry::Npm, "sources from npm"),
+        (Registry::Pypi, "sources from PyPI"),
+        (Registry::Tree, "sources from the tree's history"),
+    ] {
+        let (variable, program) = (registry.argument(), client(registry));
+        let (found, fix) = match (settings.contains_key(variable), has_client(registry)) {
+            (true, _) => (format!("from {variable}"), None),
+            (false, true) => (format!("through {program}"), None),
+            (false, false) => (
+                format!("{program} is not installed, and some packages need it"),
+                Some(format!("install {program}, or set {variable}")),
+            ),
+        };
+        checks.push(Check { name, found, ok: true, fix });
+    }
+    checks
 }
 
 /// The store, and a folder in it: what its disk cannot do, no build can.

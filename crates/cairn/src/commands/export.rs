@@ -21,6 +21,7 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
     let name = session::find(&engine.tree, &args.name)?;
     let targets = std::slice::from_ref(&name);
     engine.imported = finished(global, &engine, &args.finished, targets, output)?;
+    session::fetch(global, &engine, targets, args.how.offline, output)?;
     let built = session::run(&engine, targets)?;
     let built = built.iter().find(|b| b.record.name == name).expect("a target is among what was built");
     let reference = format!("{name}:{}", layout::tag(&built.record.version));

@@ -7,7 +7,7 @@
 
 use crate::args::{Fetch, Global};
 use crate::error::{Failure, Result, doing};
-use crate::output::{Output, print_json, size};
+use crate::output::{Meter, Output, print_json, redact};
 use crate::project::{self, Project};
 use crate::session;
 use crate::sources::StoreSources;
@@ -16,19 +16,25 @@ use cairn_build::sources::SourceError;
 use cairn_core::digest::Digest;
 use cairn_core::graph;
 use cairn_core::json::Value;
+use cairn_core::parallel;
 use cairn_core::plan::Source;
 use cairn_core::tree::{Name, Tree};
+use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_fetch::settings;
+use rustix::fs::{FlockOperation, flock};
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::{self, IsTerminal};
-use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::sync::{Arc, Mutex};
 
 pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
+    if let Some(setting) = &args.set_mirror {
+        output.note(&format!("Saved in {}", settings::remember(setting)?.display()));
+        return Ok(());
+    }
     let project = Project::find(global)?;
     let store = Arc::new(project::store(global)?);
     let tree = session::tree(&project, &store)?;
-    let sources = StoreSources::new(&project, store, false)?;
+    let sources = StoreSources::new(&project, store, false)?.reporting(output);
     let Some(folder) = &args.all else {
         let targets = session::targets(&tree, &args.packages)?;
         each(&needed(&tree, &targets)?, output, |digest, source, told| {
@@ -38,6 +44,12 @@ pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
     };
     session::whole(&tree)?;
     fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
+    // Several stores may fill one directory.
+    let lock = fs::File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
+    if flock(&lock, FlockOperation::NonBlockingLockExclusive).is_err() {
+        output.note(&format!("Waiting for another cairn that writes to {}", folder.display()));
+        flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
+    }
     let all: Vec<Name> = tree.packages.keys().cloned().collect();
     each(&needed(&tree, &all)?, output, |digest, source, told| {
         sources.publish(&source.url, digest, folder, told)
@@ -63,25 +75,31 @@ pub fn needed<'a>(tree: &'a Tree, targets: &[Name]) -> Result<Vec<Needed<'a>>> {
 fn each(
     needed: &[Needed<'_>],
     output: Output,
-    bring: impl Fn(&Digest, &Source, &mut dyn FnMut(u64, Option<u64>)) -> std::result::Result<(), SourceError>,
+    bring: impl Fn(&Digest, &Source, &mut dyn FnMut(u64, Option<u64>)) -> std::result::Result<(), SourceError>
+    + Sync,
 ) -> Result<()> {
-    let mut failed = Vec::new();
-    for (name, digest, source) in needed {
-        output.note(&format!("{name}: {}", source.url));
-        let mut meter = Meter::new(output);
-        let brought = bring(digest, source, &mut |bytes, total| meter.show(bytes, total));
-        meter.clear();
-        match brought {
-            Ok(()) if output.json => print_json(&Value::object([
-                ("event", Value::from("fetched")),
-                ("package", name.as_str().into()),
-                ("source", digest.to_string().into()),
-                ("location", source.url.to_string().into()),
-            ])),
-            Ok(()) => println!("{digest} {}", crate::output::redact(&source.url.to_string())),
-            Err(why) => failed.push(format!("{name}: {why}")),
+    let meter = Meter::new(output, "Fetched", needed.len());
+    // Results are printed in order, each as soon as those before it are known.
+    let finished = Mutex::new((0, vec![None; needed.len()]));
+    let numbered: Vec<_> = needed.iter().enumerate().collect();
+    let results = parallel::map(&numbered, MAX_DOWNLOADS, |&(index, (name, digest, source))| {
+        let mut counted = 0;
+        let result = bring(digest, source, &mut |bytes, _| {
+            meter.advance(0, bytes.saturating_sub(counted));
+            counted = bytes;
+        });
+        let (next, arrived) = &mut *finished.lock().expect("no panic while it is held");
+        arrived[index] = Some(result.is_ok());
+        while let Some(&Some(ok)) = arrived.get(*next) {
+            if ok {
+                meter.suspend(|| show(needed[*next], output));
+            }
+            *next += 1;
         }
-    }
+        meter.advance(1, 0);
+        result.err().map(|why| format!("{name}: {why}"))
+    });
+    let failed: Vec<String> = results.into_iter().flatten().collect();
     if failed.is_empty() {
         return Ok(());
     }
@@ -92,29 +110,15 @@ fn each(
     ))
 }
 
-/// How far a download is, in a line that goes away; nothing where nobody watches.
-struct Meter {
-    on: bool,
-    shown: Option<Instant>,
-}
-
-impl Meter {
-    fn new(output: Output) -> Meter {
-        Meter { on: !output.json && !output.quiet && io::stderr().is_terminal(), shown: None }
-    }
-
-    fn show(&mut self, bytes: u64, total: Option<u64>) {
-        let rest = Duration::from_millis(200);
-        if self.on && self.shown.is_none_or(|shown| shown.elapsed() >= rest) {
-            let of = total.map_or(String::new(), |total| format!(" of {}", size(total)));
-            eprint!("\r\x1b[K  {}{of}", size(bytes));
-            self.shown = Some(Instant::now());
-        }
-    }
-
-    fn clear(&self) {
-        if self.shown.is_some() {
-            eprint!("\r\x1b[K");
-        }
+fn show((name, digest, source): Needed<'_>, output: Output) {
+    if output.json {
+        print_json(&Value::object([
+            ("event", Value::from("fetched")),
+            ("package", name.as_str().into()),
+            ("source", digest.to_string().into()),
+            ("location", source.url.to_string().into()),
+        ]));
+    } else {
+        println!("{digest} {}", redact(&source.url.to_string()));
     }
 }

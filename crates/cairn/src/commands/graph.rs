@@ -3,7 +3,6 @@
 use crate::args::{Global, Graph, Why};
 use crate::error::{Failure, Result};
 use crate::output::{Output, print_json};
-use crate::project::{self, Project};
 use crate::session;
 use cairn_core::graph;
 use cairn_core::json::Value;
@@ -12,7 +11,7 @@ use std::collections::BTreeSet;
 
 /// Packages in build order, each with what it needs.
 pub fn graph(global: &Global, args: &Graph, output: Output) -> Result<()> {
-    let tree = tree(global)?;
+    let tree = session::read_tree(global)?;
     let targets = session::targets(&tree, &args.packages)?;
     if args.packages.names.is_empty() {
         session::mention(&tree, output);
@@ -52,7 +51,7 @@ fn order(tree: &Tree, targets: &[Name]) -> Result<Vec<graph::Node>> {
 
 /// The shortest chain from the package that needs to the one that is needed.
 pub fn why(global: &Global, args: &Why, output: Output) -> Result<()> {
-    let tree = tree(global)?;
+    let tree = session::read_tree(global)?;
     let (needed, by) = (session::find(&tree, &args.needed)?, session::find(&tree, &args.by)?);
     let chain = graph::why(&tree, &by, &needed)
         .map_err(|e| Failure::failed("the packages cannot be ordered").because(&e))?;
@@ -65,8 +64,4 @@ pub fn why(global: &Global, args: &Why, output: Output) -> Result<()> {
         println!("{}", chain.iter().map(Name::as_str).collect::<Vec<_>>().join(" needs "));
     }
     Ok(())
-}
-
-fn tree(global: &Global) -> Result<Tree> {
-    session::tree(&Project::find(global)?, &project::store(global)?)
 }

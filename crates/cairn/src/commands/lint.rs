@@ -2,13 +2,15 @@
 
 use crate::args::{Global, How, Lint, Names};
 use crate::error::{Failure, Result};
-use crate::output::{Output, count, print_json};
+use crate::output::{Meter, Output, count, print_json};
+use crate::project::Project;
 use crate::session;
 use cairn_core::json::Value;
+use cairn_core::parallel;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::lint::shared_archives::SharedArchives;
-use cairn_packaging::lint::{Finding, definition, image, sources, unneeded};
+use cairn_packaging::lint::{Finding, definition, image, second_places, sources, unneeded};
 
 pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     if args.unneeded {
@@ -20,17 +22,27 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     let built = engine.finished_all(&names).map_err(|e| session::failure(&e))?;
     let (mut problems, mut unseen, mut unbuilt) = (0, Vec::new(), Vec::new());
     let archives = SharedArchives::new(tree);
-    for name in &names {
-        let package = &tree.packages[name];
-        let sources = sources::lint(package, &engine.store)?;
+    let mirrors = crate::sources::mirrors(&Project::find(global)?)?;
+    let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
+    sources::scan_all(&packages, &engine.store, |total| {
+        let meter = Meter::new(output, "Scanned", total);
+        move |bytes| meter.advance(1, bytes)
+    });
+    let results = parallel::map(&packages, parallel::cpus(), |package| {
+        let image = built.get(&package.name).map(|built| image::lint(&engine, package, &built.record.image));
+        (definition(tree, package), sources::lint(package, &engine.store), image.transpose())
+    });
+    for (package, (definition, sources, image)) in packages.into_iter().zip(results) {
+        let (name, sources, image) = (&package.name, sources?, image?);
         unseen.extend(sources.unseen.iter().map(|url| format!("{name}: {url}")));
-        let image =
-            built.get(name).map(|built| image::lint(&engine, package, &built.record.image)).transpose()?;
         if image.is_none() {
             unbuilt.push(name.as_str());
         }
-        let found =
-            definition(tree, package).into_iter().chain(archives.lint(package)).chain(sources.findings);
+        let found = definition
+            .into_iter()
+            .chain(archives.lint(package))
+            .chain(second_places(package, &mirrors))
+            .chain(sources.findings);
         for finding in found.chain(image.unwrap_or_default()) {
             problems += 1;
             report(package, &finding, output);

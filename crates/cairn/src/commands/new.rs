@@ -5,24 +5,27 @@ use crate::error::{Failure, Result};
 use crate::output::Output;
 use crate::project::{self, Project};
 use crate::session;
-use crate::sources::StoreSources;
+use crate::sources;
 use cairn_core::tree::{RECIPE, TEST};
+use cairn_packaging::Context;
 use cairn_packaging::new::{self, Request, locked, write};
 use std::path::Path;
-use std::sync::Arc;
 
 pub fn run(global: &Global, args: &New, output: Output) -> Result<()> {
     let project = Project::find(global)?;
-    let store = Arc::new(project::store(global)?);
+    let store = project::store(global)?;
     let tree = session::tree(&project, &store)?;
     let name = crate::names::parse(&args.name)?;
     let dir = project.packages().join(name.as_str());
     if dir.exists() {
         return Err(Failure::usage(format!("{} already exists", dir.display())));
     }
+    let fetcher = sources::fetcher(&project)?;
+    let context =
+        Context { root: &project.root, tree: &tree, store: &store, fetcher: &fetcher, report: &output };
     let source = Path::new(&args.source);
     if locked::is_lock(source) {
-        let list = locked::list(&name, source, &store, &mut |location| output.note(location))?;
+        let list = locked::list(&context, &name, source, args.omit_dev)?;
         write(&dir, RECIPE, &list.recipe)?;
         write(&dir, TEST, &list.test)?;
         println!("packages/{name}/{RECIPE}\npackages/{name}/{TEST}");
@@ -33,8 +36,8 @@ pub fn run(global: &Global, args: &New, output: Output) -> Result<()> {
         return Ok(());
     }
     let request = Request { name: &args.name, source: &args.source, url: args.url.as_deref() };
-    let archive = new::archive(&request, &StoreSources::new(&project, store.clone(), false)?, &store)?;
-    let (looked, version) = new::draft(&tree, &name, &archive, &dir)?;
+    let archive = new::archive(&context, &request)?;
+    let (looked, version) = new::draft(&context, &name, &archive, &dir)?;
     println!("packages/{name}/{RECIPE}\npackages/{name}/{TEST}");
     output.note(&format!(
         "{}: {}, version {version}, licence {}\n\

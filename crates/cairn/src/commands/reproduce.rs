@@ -41,6 +41,7 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         .transpose()
         .map_err(doing(format!("read {}", ledger::FILE)))?;
     require_engines(args)?;
+    session::fetch(global, &engine, &targets, args.how.offline, output)?;
     let (built, differs) = first(&mut engine, &targets)?;
     let targets = if args.all || !args.packages.names.is_empty() {
         targets

@@ -55,6 +55,7 @@ pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
         wanted.retain(|one| tests.contains(&one.test));
     }
     tests.iter().try_for_each(|test| session::known(&engine.tree, test))?;
+    session::try_fetch(global, &engine, &tests, args.how.offline, output)?;
     let attempt = engine.attempt(&tests).map_err(|e| session::failure(&e))?;
     let mut wrong = Vec::new();
     for one in &wanted {

@@ -1,114 +1,173 @@
-//! `cairn update`: Debian's fixes and newer versions, and the lines that change.
+//! `cairn update`: fixes and newer versions, from a list of them to tested commits.
 
-use crate::args::{Global, Update};
-use crate::error::{Failure, Result, doing};
-use crate::output::{Output, print_json};
+use crate::args::{Global, How, Update};
+use crate::error::{Failure, Result};
+use crate::output::{Output, count, print_json};
 use crate::project::{self, Project};
-use crate::session;
-use crate::sources::{self, StoreSources};
+use crate::{session, sources};
+use cairn_build::Engine;
 use cairn_core::json::Value;
 use cairn_core::text::visible_line;
-use cairn_core::tree::{Package, RECIPE};
-use cairn_fetch::index::{self, Index};
-use cairn_packaging::update::edit::{self, Change};
-use cairn_packaging::update::lookup::{Newer, look};
-use cairn_packaging::update::{arrives, relock};
-use std::fs;
-use std::sync::Arc;
-use std::time::{SystemTime, UNIX_EPOCH};
+use cairn_core::tree::{Name, Package};
+use cairn_packaging::update::apply::{self, Mode};
+use cairn_packaging::update::check::{self, Options, Survey};
+use cairn_packaging::update::commit::{Builder, require_clean};
+use cairn_packaging::update::edit::{Change, changes};
+use cairn_packaging::update::plan::Edit;
+use cairn_packaging::update::relock;
+use cairn_packaging::{Context, mirror_table};
+use std::collections::BTreeSet;
 
 pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
     let project = Project::find(global)?;
-    let store = Arc::new(project::store(global)?);
-    let tree = session::tree(&project, &store)?;
+    let store = project::store(global)?;
+    let (tree, fetcher) = (session::tree(&project, &store)?, sources::fetcher(&project)?);
+    let context =
+        Context { root: &project.root, tree: &tree, store: &store, fetcher: &fetcher, report: &output };
+    let named = !args.packages.names.is_empty();
+    let names: Vec<Name> = if named {
+        session::targets(&tree, &args.packages)?
+    } else {
+        tree.packages.keys().chain(tree.broken.keys()).cloned().collect()
+    };
+    let packages: Vec<&Package> = names.iter().filter_map(|name| tree.packages.get(name)).collect();
     if let Some(file) = &args.lock {
-        let names = session::targets(&tree, &args.packages)?;
-        for name in &names {
-            let (files, changed) = relock(&tree.packages[name], file, &store, &mut |url| output.note(url))?;
-            println!("{name} {files} files, {changed} lines changed");
+        for package in packages {
+            let (files, changed) = relock(&context, package, file, args.omit_dev)?;
+            println!("{} {files} files, {changed} lines changed", package.name);
         }
         return Ok(());
     }
-    let index = Index::open(&store.home().join("apt")).map_err(|error| match &error {
-        index::Error::NoIndex { fix, .. } => Failure::failed(error.to_string()).hint(fix),
-        _ => Failure::failed("cannot ask Debian's index").because(&error),
-    })?;
-    let sources = StoreSources::new(&project, store, false)?;
-    let table = project.root.join("mirrors.tsv");
-    let mut mirrors = sources::mirrors_text(&project)?;
-    let (mut newer, mut left) = (0, 0);
-    let mut names = session::targets(&tree, &args.packages)?;
-    if args.packages.names.is_empty() {
-        // The versions of the bootstrap chain are chosen for what builds them.
-        names.retain(|name| name.group() != "bootstrap");
+    if args.mirrors {
+        return complete_mirrors(&context, &packages, output);
     }
-    for name in names {
-        let package = &tree.packages[&name];
-        let found = look(&index, package, &sources::mirrors(&mirrors)?)?;
-        found.notes.iter().for_each(|note| output.note(&format!("{name}: {note}")));
-        // What mends the version in use comes first; one edit at a time can be written.
-        let fixes = found.fixes.map(|newer| (newer, true));
-        let version = found.version.filter(|_| !args.fixes).map(|newer| (newer, false));
-        let chosen: Vec<(Newer, bool)> = match args.write {
-            true => version.or(fixes).into_iter().collect(),
-            false => fixes.into_iter().chain(version).collect(),
-        };
-        for (one, is_fixes) in &chosen {
-            if args.write {
-                if let Err(error) = arrives(&sources, &one.edit) {
-                    output.note(&format!("{name}: {} is out, but {error}", one.to));
-                    left += 1;
-                    continue;
-                }
-                let path = package.dir.join(RECIPE);
-                let what = format!("write {}", path.display());
-                fs::write(&path, &one.edit.text).map_err(doing(what))?;
-                mirrors = edit::mirrors(&mirrors, &one.edit);
-            }
-            newer += 1;
-            show(package, one, *is_fixes, output);
-        }
+    let watch = |engine: &mut Engine| drop(session::watch(engine, &project, output));
+    let mode = if args.commit {
+        require_clean(&project.root)?;
+        let Engine { store, sources, options, .. } =
+            session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
+        Mode::Commit(Builder { store, sources, options, watch: &watch })
+    } else if args.write {
+        Mode::Write
+    } else {
+        Mode::Show
+    };
+    let survey = match (&args.to, &packages[..]) {
+        (None, _) => check::survey(&context, &names, Options { only_fixes: args.fixes, named }),
+        (Some(version), [package]) => check::named(&context, package, args.source.as_deref(), version)?,
+        (Some(_), _) => return Err(Failure::usage("--to is for one package")),
+    };
+    let (done, failed) = carry_out(&context, &survey, &mode, output)?;
+    let outcome = format!(
+        "{}{}",
+        count(done, "update"),
+        if failed > 0 { format!(", {failed} failed") } else { String::new() }
+    );
+    let summary = survey.summary(&outcome);
+    // The summary is the last line in any case.
+    if let Some(failure) = survey.failure {
+        return Err(failure.hint(summary));
     }
-    if args.write && newer > 0 && !mirrors.is_empty() {
-        let mirrors = edit::archive_of(&mirrors, &next_midnight());
-        fs::write(&table, &mirrors).map_err(doing(format!("write {}", table.display())))?;
+    if failed > 0 && (args.commit || args.to.is_some()) {
+        return Err(Failure::failed(summary));
     }
-    output.note(&match (newer, args.write) {
-        (0, _) if left > 0 => "No definition was changed".to_owned(),
-        (0, _) => "Everything is up to date".to_owned(),
-        (_, true) => "Next: git diff, then cairn build, cairn test and cairn lint".to_owned(),
-        (_, false) => "To change the definitions: cairn update --write [GROUP/NAME]".to_owned(),
-    });
+    output.note(&summary);
     Ok(())
 }
 
-/// When an archive that is saved once a day has all that the index lists now.
-fn next_midnight() -> String {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |since| since.as_secs());
-    let day = cairn_trust::date::show(i64::try_from(now).unwrap_or_default() + cairn_trust::date::DAY);
-    format!("{}T000000Z", day.replace('-', ""))
+/// Prints all results. Returns the numbers of changed definitions and of failures.
+fn carry_out(
+    context: &Context<'_>,
+    survey: &Survey,
+    mode: &Mode<'_>,
+    output: Output,
+) -> Result<(usize, usize)> {
+    let (mut shown, mut failed) = (BTreeSet::new(), 0);
+    apply::all(context, &survey.proposals, mode, |proposal, result| match result {
+        Ok(plan) => {
+            for edit in plan.edits.iter().filter(|edit| shown.insert((edit.package.clone(), edit.to.clone())))
+            {
+                show(edit, proposal.is_fix, output);
+            }
+            plan.remarks.iter().for_each(|text| remark("remark", &proposal.package, text, output));
+        }
+        Err(failure) => {
+            failed += 1;
+            let why = [vec![failure.what], failure.causes].concat().join(": ");
+            remark(
+                "update-failed",
+                &proposal.package,
+                &format!("{} is out, but {why}", proposal.version()),
+                output,
+            );
+        }
+    })?;
+    survey.remarks.iter().for_each(|(name, text)| remark("remark", name, text, output));
+    for (name, why) in &survey.unchecked {
+        remark("unchecked", name, &format!("not checked: {} ({})", why.reason, why.detail), output);
+    }
+    output.note(match mode {
+        _ if shown.is_empty() => "",
+        Mode::Show => {
+            "To change the definitions, add --write. To build, test and commit them too, add --commit."
+        }
+        Mode::Write => "Next: git diff, then cairn build --update, cairn test and cairn lint",
+        Mode::Commit(_) => "Next: git log, then cairn lint",
+    });
+    Ok((shown.len(), failed))
 }
 
-fn show(package: &Package, newer: &Newer, is_fixes: bool, output: Output) {
+fn complete_mirrors(context: &Context<'_>, packages: &[&Package], output: Output) -> Result<()> {
+    let (added, unlisted) = mirror_table::complete(context, packages)?;
+    output.note(&format!("Added {} to mirrors.tsv", count(added, "line")));
+    if unlisted.is_empty() {
+        return Ok(());
+    }
+    let failure =
+        Failure::failed(format!("no current index of Debian lists {}", count(unlisted.len(), "file")));
+    Err(unlisted
+        .iter()
+        .fold(failure, Failure::cause)
+        .hint("find each in Debian's snapshot archive, and add SHA256<tab>URL to mirrors.tsv"))
+}
+
+fn remark(event: &str, package: &Name, message: &str, output: Output) {
+    if output.json {
+        print_json(&Value::object([
+            ("event", Value::from(event)),
+            ("package", package.as_str().into()),
+            ("message", message.into()),
+        ]));
+    }
+    output.note(&format!("{package}: {message}"));
+}
+
+fn show(edit: &Edit, is_fix: bool, output: Output) {
     if !output.json {
-        let what = if is_fixes { " (fixes)" } else { "" };
-        println!("{} {} → {}{what}", package.name, visible_line(&newer.from), visible_line(&newer.to));
+        for (from, to) in edit.from.split(',').zip(edit.to.split(',')) {
+            println!(
+                "{} {} → {}{}",
+                edit.package,
+                visible_line(from),
+                visible_line(to),
+                if is_fix { " (fixes)" } else { "" }
+            );
+        }
         return;
     }
-    let line = |line: &Change| {
+    let line = |line: &Change<'_>| {
         Value::object([
             ("line", Value::Number(line.number as i64)),
-            ("old", line.old.as_str().into()),
-            ("new", line.new.as_str().into()),
+            ("old", line.old.into()),
+            ("new", line.new.into()),
         ])
     };
-    let value = Value::object([
+    print_json(&Value::object([
         ("event", Value::from("update")),
-        ("package", package.name.as_str().into()),
-        ("from", newer.from.as_str().into()),
-        ("version", newer.to.as_str().into()),
-        ("fixes", Value::Bool(is_fixes)),
-        ("lines", Value::Array(newer.edit.lines.iter().map(line).collect())),
-    ]);
-    print_json(&value);
+        ("package", edit.package.as_str().into()),
+        ("from", edit.from.as_str().into()),
+        ("version", edit.to.as_str().into()),
+        ("fixes", Value::Bool(is_fix)),
+        ("lines", Value::Array(changes(&edit.old_text, &edit.text).iter().map(line).collect())),
+    ]));
 }

@@ -1,0 +1,107 @@
+//! `${CRATES_MIRROR}/…`, `${NPM_MIRROR}/…`, `${PYPI_MIRROR}/…`: files and version lists of package registries, from the
+//! user's mirror or else from where the registry's client says.
+
+use super::clients::{self, cargo};
+use super::http::Named;
+use super::{AttemptError, Fetcher, OnProgress, copy_file, history, is_http};
+use cairn_core::digest::Digest;
+use cairn_core::plan::{Entry, Registry};
+use std::fs;
+use std::path::Path;
+
+impl Fetcher {
+    pub(super) fn registry(
+        &self,
+        registry: Registry,
+        path: &str,
+        checksum: Option<&Digest>,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<(), AttemptError> {
+        if let Some(base) = self.registries.get(&registry) {
+            return self.below(registry.argument(), base, path, part, progress);
+        }
+        let entry = registry.entry(path).map_err(|expected| AttemptError::Client(expected.to_owned()))?;
+        let mut download = |url: &str| self.http().download(url, Named::ByUser, part, progress);
+        match registry {
+            Registry::Crates => self.crate_file(&entry, checksum, part, &mut download),
+            Registry::Tree => history::archive(&self.tree, entry.name, part),
+            Registry::Pypi => download(&clients::pip_url(&entry)?),
+            Registry::Npm => {
+                match clients::npm_registry(entry.name).map(|base| download(&format!("{base}/{path}"))) {
+                    None | Some(Err(AttemptError::Status { code: 400..=404, .. })) => {
+                        download(&clients::npm_url(&entry)?)
+                    }
+                    Some(result) => result,
+                }
+            }
+        }
+    }
+
+    /// cargo downloads the first crate, and the others come in parallel from the same place.
+    fn crate_file(
+        &self,
+        entry: &Entry<'_>,
+        checksum: Option<&Digest>,
+        part: &Path,
+        download: &mut dyn FnMut(&str) -> Result<(), AttemptError>,
+    ) -> Result<(), AttemptError> {
+        if let Some(file) = cargo::cached(entry.file, checksum) {
+            return Ok(copy_file(&file, part)?);
+        }
+        let with_cargo = || cargo::download(entry, checksum, &part.with_extension("cargo"));
+        let mut first = None;
+        let template = self
+            .crate_template
+            .get_or_init(|| cargo::template(entry.name, first.insert(with_cargo()).as_deref().ok()));
+        if let Some(template) = template.as_ref().filter(|_| !matches!(first, Some(Ok(_)))) {
+            match download(&cargo::url(template, entry, checksum)) {
+                Ok(()) => return Ok(()),
+                Err(error) if error.is_refusal() => return Err(error),
+                // cargo may know a proxy or a certificate that we do not.
+                Err(_) => {}
+            }
+        }
+        Ok(copy_file(&first.unwrap_or_else(with_cargo)?, part)?)
+    }
+
+    /// All versions of an npm package. `scratch` is a file to write.
+    pub fn npm_versions(&self, name: &str, scratch: &Path) -> Result<Vec<String>, AttemptError> {
+        let mirror = self.registries.get(&Registry::Npm).filter(|base| is_http(base));
+        if let Some(base) = mirror.cloned().or_else(|| clients::npm_registry(name)) {
+            let url = format!("{}/{name}", base.trim_end_matches('/'));
+            match self.http().download(&url, Named::ByUser, scratch, &mut |_| {}) {
+                Ok(()) => return Ok(tarball_versions(&String::from_utf8_lossy(&fs::read(scratch)?), name)),
+                Err(error) if mirror.is_some() || error.is_refusal() => return Err(error),
+                Err(_) => {}
+            }
+        }
+        let list = clients::ask(Registry::Npm, &["view", name, "versions", "--json"])?;
+        Ok(list.split('"').skip(1).step_by(2).map(str::to_owned).collect())
+    }
+
+    /// The versions of a Python project that are not yanked, each with the names of its files.
+    pub fn pypi_versions(&self, name: &str) -> Result<Vec<(String, Vec<String>)>, AttemptError> {
+        let said = clients::pip_index(name)?;
+        let urls =
+            said.split_whitespace().filter(|word| is_http(word)).filter_map(|url| url.split('#').next());
+        let files: Vec<&str> = urls.map(super::file_name).collect();
+        let with_files = |version: &str| {
+            let marks = ["-", ".tar.", ".zip"].map(|after| format!("-{version}{after}"));
+            let own = files.iter().filter(|file| marks.iter().any(|mark| file.contains(mark)));
+            (version.to_owned(), own.map(|file| (*file).to_owned()).collect())
+        };
+        let versions = said.lines().find_map(|line| line.strip_prefix("Available versions: "));
+        Ok(versions.into_iter().flat_map(|list| list.trim().split(", ")).map(with_files).collect())
+    }
+}
+
+/// The versions in the tarball URLs of npm's metadata, which can be far larger than our JSON parser accepts.
+fn tarball_versions(metadata: &str, name: &str) -> Vec<String> {
+    let prefix = format!("{}-", super::file_name(name));
+    let version = |rest: &str| {
+        let file = super::file_name(rest.split('"').nth(1)?);
+        Some(file.strip_prefix(&prefix)?.strip_suffix(".tgz")?.to_owned())
+    };
+    metadata.split("\"tarball\"").skip(1).filter_map(version).collect()
+}

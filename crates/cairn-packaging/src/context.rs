@@ -1,0 +1,49 @@
+//! What `new` and `update` work with.
+
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::report::Report;
+use cairn_core::store::{Store, TempDir};
+use cairn_core::tree::Tree;
+use cairn_fetch::fetch::Fetcher;
+use cairn_fetch::{snapshot, sources};
+use std::fs::File;
+use std::path::Path;
+
+#[derive(Clone, Copy)]
+pub struct Context<'a> {
+    /// The directory with `packages/`.
+    pub root: &'a Path,
+    pub tree: &'a Tree,
+    pub store: &'a Store,
+    pub fetcher: &'a Fetcher,
+    pub report: &'a (dyn Report + Sync),
+}
+
+impl Context<'_> {
+    /// Opens a source, which may be at `location` or at `more` places that `mirrors.tsv` does not have yet.
+    pub(crate) fn download(&self, location: &str, more: &[String], checksum: &Digest) -> Result<File> {
+        // A tree that names no snapshot archive is not sent there.
+        let uses_snapshots = self.fetcher.mirrors.snapshot_base().is_some();
+        let more: Vec<&str> = more
+            .iter()
+            .map(String::as_str)
+            .filter(|url| uses_snapshots || snapshot::split(url).is_none())
+            .collect();
+        sources::open(self.store, self.fetcher, location, &more, checksum)
+    }
+
+    /// Stores a file from a registry or a public URL, and returns its hash.
+    pub(crate) fn download_unhashed(&self, location: &str) -> Result<Digest> {
+        sources::import_with(self.store, location, |file| self.fetcher.unhashed_public(location, file))
+    }
+
+    /// Where the snapshot archive has a file that an index listed at `date`.
+    pub(crate) fn snapshot(&self, date: u64, pool: &str) -> String {
+        snapshot::url(self.fetcher.mirrors.snapshot_base().unwrap_or(snapshot::BASE), date, pool)
+    }
+
+    pub(crate) fn scratch(&self) -> Result<TempDir> {
+        self.store.tmp_dir().map_err(doing("use the store"))
+    }
+}

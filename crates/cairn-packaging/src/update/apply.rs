@@ -1,0 +1,67 @@
+//! Going through proposals. One that fails leaves its package as it was, and does not stop the others.
+
+use super::Proposal;
+use super::commit::{self, Builder};
+use super::plan::{Plan, plan};
+use crate::Context;
+use cairn_core::failure::{Result, doing};
+use cairn_core::parallel;
+use cairn_core::tree::Tree;
+use cairn_fetch::fetch::MAX_DOWNLOADS;
+
+pub enum Mode<'a> {
+    Show,
+    Write,
+    Commit(Builder<'a>),
+}
+
+/// Calls `outcome` for each proposal that was carried out or has failed.
+pub fn all(
+    context: &Context<'_>,
+    proposals: &[Proposal],
+    mode: &Mode<'_>,
+    mut outcome: impl FnMut(&Proposal, Result<Plan>),
+) -> Result<()> {
+    let mut proposals: Vec<&Proposal> = proposals.iter().collect();
+    // The new version is tried first, and the fix remains if that fails. A CI job has limited time, so updates
+    // that rebuild little come before the others.
+    match mode {
+        Mode::Show => {}
+        Mode::Write => proposals.sort_by_key(|one| (&one.package, one.is_fix)),
+        Mode::Commit(_) => proposals.sort_by_cached_key(|one| {
+            let users =
+                commit::affected(context.tree, [one.package.clone()].into()).map_or(0, |all| all.len());
+            (users, &one.package, one.is_fix)
+        }),
+    }
+    let mut changed = None;
+    for proposal in proposals {
+        let context = Context { tree: changed.as_ref().unwrap_or(context.tree), ..*context };
+        let Some(result) = one(&context, proposal, mode).transpose() else { continue };
+        if result.is_ok() && !matches!(mode, Mode::Show) {
+            changed =
+                Some(Tree::load(&context.root.join("packages")).map_err(doing("read the changed tree"))?);
+        }
+        outcome(proposal, result);
+    }
+    Ok(())
+}
+
+fn one(context: &Context<'_>, proposal: &Proposal, mode: &Mode<'_>) -> Result<Option<Plan>> {
+    let plan = plan(context, proposal, matches!(mode, Mode::Show))?;
+    let Some(edit) = plan.edits.first() else { return Ok(None) };
+    if matches!(mode, Mode::Show) {
+        return Ok(Some(plan));
+    }
+    context.report.note(&format!("Updating {} to {}", edit.package, edit.to));
+    // An index also lists files that the mirrors no longer have.
+    let downloads = parallel::map(&plan.replacements, MAX_DOWNLOADS, |one| {
+        context.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
+    });
+    downloads.into_iter().collect::<Result<()>>()?;
+    match mode {
+        Mode::Commit(builder) => builder.commit(context, proposal, &plan)?,
+        _ => commit::write(context.root, &plan.files)?,
+    }
+    Ok(Some(plan))
+}

@@ -1,0 +1,270 @@
+//! Looking for newer releases. Every package is either checked, or named with the reason.
+
+use super::upstream::{self, Origin, Upstream};
+use super::{Newer, Proposal, Release, debian, edit, registry};
+use crate::Context;
+use crate::lint::shared_archives::is_pinned;
+use crate::version::translate;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::parallel;
+use cairn_core::plan::Registry;
+use cairn_core::text::count;
+use cairn_core::tree::{Name, Package};
+use cairn_fetch::fetch::debian::VARIABLE;
+use cairn_fetch::index::{Index, Listed, Query};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Questions to registries at once.
+const LOOKUPS: usize = 8;
+/// Sources that one remark names, unless the package was asked for by name.
+const SHOWN: usize = 4;
+const NO_ANSWER: &str = "no answer from the registry";
+
+#[derive(Clone, Copy)]
+pub struct Options {
+    pub only_fixes: bool,
+    /// The user named the packages, so pinned ones are checked too.
+    pub named: bool,
+}
+
+#[derive(Default)]
+pub struct Survey {
+    /// For each package the fix, then the new version.
+    pub proposals: Vec<Proposal>,
+    /// What is newer, but for a person to decide.
+    pub remarks: Vec<(Name, String)>,
+    pub unchecked: BTreeMap<Name, Unchecked>,
+    /// Why Debian's indexes could not be read at all.
+    pub failure: Option<Failure>,
+    outdated: BTreeSet<String>,
+    total: usize,
+}
+
+pub struct Unchecked {
+    pub reason: &'static str,
+    pub detail: String,
+}
+
+type Answer = std::result::Result<Newer, Unchecked>;
+
+/// Checks these packages. A name may be that of a definition that cannot be read.
+pub fn survey(context: &Context<'_>, names: &[Name], options: Options) -> Survey {
+    let mut survey = Survey { total: names.len(), ..Survey::default() };
+    let mut packages = Vec::new();
+    for name in names {
+        let (reason, detail) = match context.tree.packages.get(name) {
+            None => ("unreadable definition", format!("cairn lint {name}")),
+            Some(package) if !options.named && is_frozen(package) => {
+                ("pinned", "name it to check it".to_owned())
+            }
+            Some(package) => {
+                packages.push((package, upstream::of(package, &context.fetcher.mirrors)));
+                continue;
+            }
+        };
+        survey.unchecked.insert(name.clone(), Unchecked { reason, detail });
+    }
+    let all = || packages.iter().flat_map(|(_, upstreams)| upstreams);
+    let index = open_index(context, all()).map_err(|failure| survey.failure = Some(failure)).ok();
+    let leaders =
+        packages.iter().filter(|(package, _)| !is_pinned(&package.name)).flat_map(|(_, upstreams)| upstreams);
+    let led: BTreeSet<_> = leaders.filter(|one| one.is_main).map(Upstream::key).collect();
+    for (package, upstreams) in &packages {
+        // LLVM inside core/rust moves when core/llvm does.
+        let own: Vec<&Upstream> = upstreams
+            .iter()
+            .filter(|one| one.is_main || is_pinned(&package.name) || !led.contains(&one.key()))
+            .collect();
+        let answers = look_up(context, index.as_ref(), package, &own);
+        survey.add(package, own.iter().copied().zip(answers), options);
+        for one in own {
+            if let Some(upload) = index.as_ref().and_then(|index| debian::unused_patches(index, one)) {
+                let remark = format!(
+                    "Debian fixes {} in {upload}; the definition does not use its patches",
+                    one.version
+                );
+                survey.remarks.push((package.name.clone(), remark));
+            }
+        }
+    }
+    survey.outdated = index.map(|index| index.outdated).unwrap_or_default();
+    survey
+}
+
+/// The bootstrap chain's versions are chosen for what builds them, and new kernel headers rebuild half the tree.
+fn is_frozen(package: &Package) -> bool {
+    !package.needs.sources.is_empty()
+        && (package.name.group() == "bootstrap" || package.name.base() == "linux-headers")
+}
+
+fn open_index<'a>(context: &Context<'_>, upstreams: impl Iterator<Item = &'a Upstream>) -> Result<Index> {
+    let paths = upstreams.flat_map(|one| &one.files).filter_map(|file| file.pool.as_ref());
+    Index::open(context.store, &Query::for_files(paths), context.report)
+}
+
+fn look_up(
+    context: &Context<'_>,
+    index: Option<&Index>,
+    package: &Package,
+    upstreams: &[&Upstream],
+) -> Vec<Answer> {
+    let no_answer = |failure: Failure| Unchecked { reason: NO_ANSWER, detail: failure.line() };
+    if upstreams.len() > SHOWN && upstreams.iter().any(|one| matches!(one.origin, Origin::Registry(_))) {
+        context.report.note(&format!("Looking up the {} sources of {}", upstreams.len(), package.name));
+    }
+    if upstreams.len() > 1
+        && upstream::is_list(package)
+        && upstreams.iter().all(|one| one.origin == Origin::Registry(Registry::Crates))
+    {
+        return match registry::compatible_crates(context, upstreams) {
+            Ok(all) => all.into_iter().map(Ok).collect(),
+            Err(failure) => vec![Err(no_answer(failure))],
+        };
+    }
+    parallel::map(upstreams, LOOKUPS, |one| {
+        let answer = match one.origin {
+            Origin::Unknown => Err("in no known index"),
+            Origin::Registry(Registry::Tree) => Err("built from this repository"),
+            Origin::Registry(registry) => return registry::newer(context, registry, one).map_err(no_answer),
+            Origin::Debian | Origin::DebianBinary => {
+                index.ok_or("no index of Debian").and_then(|index| debian::newer(index, one))
+            }
+        };
+        answer.map_err(|reason| Unchecked {
+            reason,
+            detail: format!("{} {}", one.name, one.version).trim().to_owned(),
+        })
+    })
+}
+
+impl Survey {
+    /// The source that gives a package its version is proposed. Its other sources were chosen to fit that one, so
+    /// only Debian's fixes for them are, and the rest is a remark.
+    fn add<'a>(
+        &mut self,
+        package: &Package,
+        answers: impl Iterator<Item = (&'a Upstream, Answer)>,
+        options: Options,
+    ) {
+        let name = &package.name;
+        let (mut fixes, mut version, mut held) = (Vec::new(), None, Vec::new());
+        let mut unchecked = Vec::new();
+        for (one, answer) in answers {
+            let Newer { mut fix, mut latest } = answer.unwrap_or_else(|why| {
+                unchecked.push(why);
+                Newer::default()
+            });
+            latest.take_if(|_| options.only_fixes);
+            let is_debian = matches!(one.origin, Origin::Debian | Origin::DebianBinary);
+            fixes.extend(fix.take_if(|_| one.is_main || is_debian).map(|release| (one.clone(), release)));
+            // A package such as go-1.24 stays on its branch.
+            let may_leave = !is_pinned(name) || !name.base().ends_with(|c: char| c.is_ascii_digit());
+            version = version
+                .or(latest.take_if(|_| one.is_main && may_leave).map(|release| (one.clone(), release)));
+            held.extend(
+                fix.or(latest).map(|release| format!("{} {} → {}", one.name, one.version, release.version)),
+            );
+        }
+        fixes.sort_by_key(|(one, _)| !one.is_main);
+        let others = fixes.iter().filter(|(one, _)| !one.is_main).cloned();
+        let version: Vec<_> =
+            version.map(|main| std::iter::once(main).chain(others).collect()).unwrap_or_default();
+        for (moves, is_fix) in [(fixes, true), (version, false)] {
+            let is_shared = !is_pinned(name)
+                && self.proposals.iter().any(|other| other.has_moves(&moves) && !is_pinned(&other.package));
+            if !moves.is_empty() && !is_shared {
+                self.proposals.push(Proposal { package: name.clone(), is_fix, moves });
+            }
+        }
+        let shown = if options.named { usize::MAX } else { SHOWN };
+        if let Some(reason) = unchecked.first().map(|why| why.reason) {
+            let detail = abridged(unchecked.into_iter().map(|why| why.detail).collect(), shown);
+            self.unchecked.insert(name.clone(), Unchecked { reason, detail });
+        }
+        if !held.is_empty() {
+            let by = if upstream::is_list(package) { "its program" } else { "the definition" };
+            self.remarks
+                .push((name.clone(), format!("newer than what {by} pins: {}", abridged(held, shown))));
+        }
+    }
+
+    /// The last line. `outcome` says what became of the proposals.
+    pub fn summary(&self, outcome: &str) -> String {
+        let mut reasons: BTreeMap<&str, usize> = BTreeMap::new();
+        self.unchecked.values().for_each(|why| *reasons.entry(why.reason).or_default() += 1);
+        if self.proposals.is_empty()
+            && self.remarks.is_empty()
+            && reasons.is_empty()
+            && self.outdated.is_empty()
+        {
+            return "Everything is up to date".to_owned();
+        }
+        let (unchecked, remarks) = (self.unchecked.len(), count(self.remarks.len(), "remark"));
+        let mut line = format!(
+            "Checked {} of {}: {outcome}, {remarks}",
+            self.total - unchecked,
+            count(self.total, "package")
+        );
+        if unchecked > 0 {
+            let reasons: Vec<String> =
+                reasons.iter().map(|(reason, number)| format!("{reason}: {number}")).collect();
+            line += &format!("; {unchecked} not checked ({})", reasons.join(", "));
+        }
+        if !self.outdated.is_empty() {
+            line += &format!("; indexes not current: {}", Vec::from_iter(self.outdated.clone()).join(", "));
+        }
+        line
+    }
+}
+
+fn abridged(mut items: Vec<String>, shown: usize) -> String {
+    if items.len() > shown {
+        let more = items.split_off(shown).len();
+        items.push(format!("and {more} more"));
+    }
+    items.join(", ")
+}
+
+/// Proposes the version that the user named, for the package or for one of its sources. It may be an older one.
+pub fn named(
+    context: &Context<'_>,
+    package: &Package,
+    source: Option<&str>,
+    version: &str,
+) -> Result<Survey> {
+    let all = upstream::of(package, &context.fetcher.mirrors);
+    let one =
+        all.iter().find(|one| source.map_or(one.is_main, |name| one.name == name)).ok_or_else(|| {
+            let names: Vec<&str> = all.iter().map(|one| one.name.as_str()).collect();
+            Failure::usage(format!("{} has no source {}", package.name, source.unwrap_or("with its version")))
+                .hint(if names.is_empty() {
+                    "update the package that it is made from".to_owned()
+                } else {
+                    format!("--source takes one of: {}", names.join(" "))
+                })
+        })?;
+    let needs_debian = one.files.iter().any(|file| file.url.starts_with(VARIABLE));
+    let index = open_index(context, [one].into_iter())
+        .or_else(|failure| if needs_debian { Err(failure) } else { Ok(Index::default()) })?;
+    let uploads = debian::uploads(&index, one);
+    let own = edit::version(&package.recipe.text).filter(|_| one.is_main).unwrap_or(&one.version);
+    let is_meant = |upload: &&&Listed| {
+        upload.release() == version
+            || translate(own, &one.version, upload.release()).as_deref() == Some(version)
+    };
+    let upload = uploads.iter().find(is_meant).map(|upload| debian::best_upload(&uploads, upload));
+    let release = match upload.or_else(|| uploads.iter().copied().find(|upload| upload.revision() == version))
+    {
+        Some(upload) => Release::listed(upload),
+        None if needs_debian => {
+            let mut versions: Vec<&str> = uploads.iter().map(|upload| upload.release()).collect();
+            versions.dedup();
+            return Err(Failure::failed(format!("Debian's indexes do not have {} {version}", one.name))
+                .hint(format!("they have: {}", versions.join(" "))));
+        }
+        None => Release::plain(version),
+    };
+    let proposal =
+        Proposal { package: package.name.clone(), is_fix: false, moves: vec![(one.clone(), release)] };
+    Ok(Survey { proposals: vec![proposal], total: 1, ..Survey::default() })
+}

@@ -1,0 +1,91 @@
+//! The CVEs that an update fixes, from Debian's changelog and upstream's release notes.
+
+use super::plan::Plan;
+use super::upstream::Upstream;
+use super::{Proposal, Release};
+use crate::Context;
+use crate::archive::{self, Limits};
+use crate::fixes::Fixes;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::text::cve_numbers;
+use cairn_fetch::fetch::debian::spelled;
+use cairn_fetch::index::{self, compare};
+use std::collections::BTreeSet;
+use std::io::Read;
+
+const MAX_NOTES: u64 = 16 << 20;
+
+#[derive(Default)]
+pub struct Cves {
+    pub fixed: BTreeSet<String>,
+    /// Debian has a patch, which the definition does not apply.
+    pub not_applied: BTreeSet<String>,
+    /// Some changelog could not be read.
+    pub is_incomplete: bool,
+}
+
+pub fn of(context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
+    let mut cves = Cves::default();
+    for (upstream, release) in &proposal.moves {
+        cves.is_incomplete |= cves.add_debian(context, upstream, release, &plan.edits[0].text).is_err();
+        for old in &upstream.files {
+            let Some(replacement) = plan.replacements.iter().find(|one| one.old == old.checksum) else {
+                continue;
+            };
+            let added = || -> Result<_> {
+                let new = in_notes(context, &replacement.new.url, &replacement.new.checksum)?;
+                Ok(if new.is_empty() { new } else { &new - &in_notes(context, &old.url, &old.checksum)? })
+            };
+            match added() {
+                Ok(added) => cves.fixed.extend(added),
+                Err(_) => cves.is_incomplete = true,
+            }
+        }
+    }
+    cves.fixed = &cves.fixed - &cves.not_applied;
+    cves
+}
+
+impl Cves {
+    fn add_debian(
+        &mut self,
+        context: &Context<'_>,
+        upstream: &Upstream,
+        release: &Release,
+        definition: &str,
+    ) -> Result<()> {
+        let Some(upload) = &release.debian else { return Ok(()) };
+        let Some(file) = upload.files.iter().find(|file| file.name.contains(".debian.tar.")) else {
+            return Ok(());
+        };
+        let path = upload.path(file);
+        let archive =
+            context.download(&spelled(&path), &[context.snapshot(upload.date, &path)], &file.digest)?;
+        let Some(fixes) = Fixes::read(archive).map_err(doing(format!("read {path}")))? else { return Ok(()) };
+        self.fixed.extend(fixes.fixed_since(|version| match &upstream.revision {
+            Some(current) => compare(version, current).is_le(),
+            None => compare(index::original(index::upstream(version)), &upstream.version).is_le(),
+        }));
+        self.not_applied.extend(fixes.missing(definition));
+        Ok(())
+    }
+}
+
+/// The CVEs in NEWS, CHANGES and similar files at the top of an archive.
+fn in_notes(context: &Context<'_>, url: &str, checksum: &Digest) -> Result<BTreeSet<String>> {
+    let mut found = BTreeSet::new();
+    archive::walk(context.download(url, &[], checksum)?, Limits::default(), &mut |path, content| {
+        let name = path.split_once('/').map_or(path, |(_, name)| name).to_lowercase();
+        if !path.starts_with("debian/")
+            && ["news", "change", "release", "history"].iter().any(|start| name.starts_with(start))
+        {
+            let mut text = Vec::new();
+            content.take(MAX_NOTES).read_to_end(&mut text)?;
+            found.extend(cve_numbers(&String::from_utf8_lossy(&text)));
+        }
+        Ok(())
+    })
+    .map_err(doing(format!("read {url}")))?;
+    Ok(found)
+}

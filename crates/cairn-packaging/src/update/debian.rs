@@ -1,0 +1,157 @@
+//! Choosing among the releases in Debian's indexes.
+
+use super::upstream::{Origin, Upstream};
+use super::{Newer, Release};
+use crate::version::{branch, has_fixes, is_on_branch, is_prerelease};
+use cairn_fetch::index::{Index, Listed, compare, family, stable_release};
+
+/// The error says why it could not be checked.
+pub(super) fn newer(index: &Index, upstream: &Upstream) -> Result<Newer, &'static str> {
+    let mut known = uploads(index, upstream);
+    known.retain(|package| !is_prerelease(package.release(), &upstream.version));
+    let newest = known.first().ok_or("not in Debian's indexes")?;
+    if known.iter().all(|package| compare(package.release(), &upstream.version).is_lt()) {
+        return Err("newer than Debian's indexes");
+    }
+    let is_newer = |package: &&&Listed| compare(package.release(), &upstream.version).is_gt();
+    // postgresql-15 says what its branch is.
+    let named =
+        named_branch(&upstream.name, &upstream.version).filter(|_| family(&upstream.name).ends_with('-'));
+    let branch = named.unwrap_or(branch(&upstream.version));
+    let on_branch: Vec<&Listed> =
+        known.iter().copied().filter(|package| is_on_branch(package.release(), branch)).collect();
+    let successor =
+        known.iter().filter(is_newer).find(|package| replaces_branch(package, upstream, &on_branch));
+    let fix = successor.or(on_branch.iter().find(is_newer)).map(|package| best_upload(&known, package));
+    let fix = fix.or_else(|| newer_revision(&known, upstream));
+    let latest = Some(newest)
+        .filter(is_newer)
+        .filter(|newest| fix.is_none_or(|fix| fix.release() != newest.release()));
+    Ok(Newer {
+        fix: fix.map(Release::listed),
+        latest: latest.map(|package| Release::listed(best_upload(&known, package))),
+    })
+}
+
+/// All uploads of a project, the newest first, also under the names of its other branches.
+pub(super) fn uploads<'a>(index: &'a Index, upstream: &Upstream) -> Vec<&'a Listed> {
+    let is_binary = upstream.origin == Origin::DebianBinary;
+    let has_siblings = !is_binary && named_branch(&upstream.name, &upstream.version).is_some();
+    let is_sibling = |package: &Listed| {
+        has_siblings
+            && family(&package.name) == family(&upstream.name)
+            && named_branch(&package.name, package.release()).is_some()
+    };
+    let of_kind = index.packages.iter().filter(|package| package.is_binary == is_binary);
+    let mut known: Vec<&Listed> =
+        of_kind.filter(|package| package.name == upstream.name || is_sibling(package)).collect();
+    if has_siblings {
+        // Each name has its own epochs.
+        known.sort_by(|a, b| compare(&b.name, &a.name));
+    }
+    // Without an index of binaries, the source package still says that there is something newer.
+    let source = upstream.files.first().and_then(|file| file.pool.as_ref()?.rsplit('/').nth(1));
+    if known.is_empty() { index.sources(source.unwrap_or_default()) } else { known }
+}
+
+/// `3.13` for python3.13 at version 3.13.15.
+fn named_branch<'a>(name: &'a str, version: &str) -> Option<&'a str> {
+    Some(&name[family(name).len()..]).filter(|number| is_on_branch(version, number))
+}
+
+/// Whether a stable Debian has fixed the branch in use by moving to `package`, as from expat 2.8 to 2.9.
+fn replaces_branch(package: &Listed, upstream: &Upstream, on_branch: &[&Listed]) -> bool {
+    let release = stable_release(&package.version);
+    let is_maintained = on_branch.iter().any(|other| {
+        let has_newer_fix =
+            other.is_in_security_archive() && compare(other.release(), &upstream.version).is_gt();
+        has_newer_fix || stable_release(&other.version).is_some_and(|other| Some(other) != release)
+    });
+    let same_major =
+        upstream.version.split_once('.').is_none_or(|(major, _)| is_on_branch(package.release(), major));
+    (release.is_some() || package.is_in_security_archive())
+        && package.name == upstream.name
+        && same_major
+        && !is_maintained
+}
+
+/// Among the uploads of one release, a security update has the patches that matter.
+pub(super) fn best_upload<'a>(known: &[&'a Listed], newest: &'a Listed) -> &'a Listed {
+    let mut same = known.iter().filter(|package| package.release() == newest.release());
+    same.find(|package| has_fixes(&package.version)).unwrap_or(&newest)
+}
+
+/// Newer patches for the release in use. Those of a stable Debian are not exchanged for another suite's, whose
+/// higher number does not mean that they have the same fixes.
+fn newer_revision<'a>(known: &[&'a Listed], upstream: &Upstream) -> Option<&'a Listed> {
+    let current = upstream.revision.as_deref()?;
+    let newer = || {
+        known.iter().copied().filter(|package| {
+            package.release() == upstream.version && compare(package.revision(), current).is_gt()
+        })
+    };
+    if let Some(release) = stable_release(current) {
+        return newer().find(|package| stable_release(&package.version) == Some(release));
+    }
+    let stable = newer()
+        .find(|package| package.is_in_security_archive() || stable_release(&package.version).is_some());
+    // Other revisions of a binary package change only its packaging.
+    stable.or_else(|| newer().next().filter(|_| upstream.origin == Origin::Debian))
+}
+
+/// The upload with security patches for the release in use, if the definition takes none of Debian's.
+pub(super) fn unused_patches<'a>(index: &'a Index, upstream: &Upstream) -> Option<&'a str> {
+    let same =
+        || index.sources(&upstream.name).into_iter().filter(|package| package.release() == upstream.version);
+    let is_unpatched = upstream.origin == Origin::Debian && upstream.revision.is_none();
+    same().map(|package| package.version.as_str()).find(|version| is_unpatched && has_fixes(version))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The fix and the latest release among `NAME_VERSION` uploads, the newest first.
+    fn choose(current: &str, uploads: &str) -> [String; 2] {
+        let listed = |upload: &str| {
+            let (name, version) = upload.split_once('_').expect("NAME_VERSION");
+            Listed { name: name.into(), version: version.into(), ..Listed::default() }
+        };
+        let index = Index { packages: uploads.split(' ').map(listed).collect(), ..Index::default() };
+        let used = listed(current);
+        let upstream = Upstream {
+            origin: Origin::Debian,
+            version: used.release().into(),
+            name: used.name,
+            revision: Some(used.version),
+            is_main: true,
+            files: Vec::new(),
+        };
+        let Newer { fix, latest } = newer(&index, &upstream).expect("listed");
+        [fix, latest].map(|release| release.and_then(|release| release.debian).unwrap_or_default().version)
+    }
+
+    #[test]
+    fn a_fix_is_the_newest_release_of_the_branch_in_use() {
+        assert_eq!(choose("x_3.5.9-1", "x_3.6.5-1 x_3.5.10-1~deb13u1"), ["3.5.10-1~deb13u1", "3.6.5-1"]);
+        assert_eq!(choose("x-15_15.18-1", "x-18_18.4-1 x-15_15.20-1"), ["15.20-1", "18.4-1"]);
+        assert_eq!(choose("x2_10.48-1", "x3_2:8.39-1 x2_10.48-1"), ["", ""]);
+    }
+
+    #[test]
+    fn another_branch_is_a_fix_only_if_debian_gave_up_the_one_in_use() {
+        assert_eq!(choose("x_2.8.2-1", "x_2.9.0-1~deb13u1 x_2.8.2-1~deb13u1"), ["2.9.0-1~deb13u1", ""]);
+        assert_eq!(
+            choose("x_3.0.9-1~deb12u1", "x_3.5.1-1~deb13u1 x_3.0.9-1~deb12u1"),
+            ["", "3.5.1-1~deb13u1"]
+        );
+    }
+
+    #[test]
+    fn security_patches_are_never_exchanged_for_older_ones_or_those_of_unstable() {
+        let uploads = "x_1.2-4 x_1.2-1+deb13u4";
+        assert_eq!(choose("x_1.2-1+deb13u3", uploads)[0], "1.2-1+deb13u4");
+        assert_eq!(choose("x_1.2-1+deb13u5", uploads)[0], "");
+        assert_eq!(choose("x_1.2-3", uploads)[0], "1.2-4");
+    }
+}

@@ -1,0 +1,385 @@
+//! The files that a proposal changes: the definition, those that share its archive, their pallets, lists and tests,
+//! and `mirrors.tsv`.
+
+use super::edit::{self, Pair, Swap};
+use super::upstream::{self, Download, Upstream, split_name};
+use super::{Proposal, Release};
+use crate::Context;
+use crate::archive::{self, Limits};
+use crate::guess::is_version;
+use crate::lint::shared_archives::is_pinned;
+use crate::mirror_table::{self, Table};
+use crate::new::locked;
+use crate::version::{branch, translate};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::tree::{Name, Package, RECIPE, TEST};
+use cairn_core::{containerfile, plan};
+use cairn_fetch::fetch::debian::{VARIABLE, spelled};
+use cairn_fetch::fetch::mirrors::REPACKED;
+use cairn_fetch::{index, snapshot};
+use std::collections::{BTreeMap, BTreeSet};
+
+#[derive(Default)]
+pub struct Plan {
+    /// The proposal's own package first. Empty if an earlier update has done the same.
+    pub edits: Vec<Edit>,
+    pub remarks: Vec<String>,
+    /// New contents, by path in the tree.
+    pub(super) files: BTreeMap<String, String>,
+    pub(super) replacements: Vec<Replacement>,
+}
+
+/// The change to one definition.
+pub struct Edit {
+    pub package: Name,
+    pub from: String,
+    pub to: String,
+    pub old_text: String,
+    pub text: String,
+}
+
+pub(super) struct Replacement {
+    pub old: Digest,
+    pub new: Download,
+    /// Its lines for `mirrors.tsv`.
+    pub places: Vec<String>,
+}
+
+/// A `preview` does not contact upstream's site, so a hash that only a download from there can give stays the old one.
+///
+/// # Errors
+///
+/// Why a person has to make this change.
+pub fn plan(context: &Context<'_>, proposal: &Proposal, preview: bool) -> Result<Plan> {
+    let mut planner = Planner { context, proposal, preview, plan: Plan::default() };
+    let leader = &context.tree.packages[&proposal.package];
+    planner.package(leader)?;
+    if planner.plan.edits.is_empty() {
+        return Ok(Plan::default());
+    }
+    let others =
+        context.tree.packages.values().filter(|other| other.name != leader.name && !upstream::is_list(other));
+    for other in others.filter(|other| !is_pinned(&leader.name) && !is_pinned(&other.name)) {
+        planner.package(other)?;
+    }
+    planner.mirrors()?;
+    Ok(planner.plan)
+}
+
+struct Planner<'a> {
+    context: &'a Context<'a>,
+    proposal: &'a Proposal,
+    preview: bool,
+    plan: Plan,
+}
+
+impl Planner<'_> {
+    /// Moves those sources of a package that the proposal is about.
+    fn package(&mut self, package: &Package) -> Result<()> {
+        let own = edit::version(&package.recipe.text).unwrap_or_default();
+        let mut version = (own.to_owned(), own.to_owned());
+        let (mut swaps, mut labels, mut renames) = (Vec::new(), Vec::new(), Vec::new());
+        let mut upstreams = upstream::of(package, &self.context.fetcher.mirrors);
+        upstreams.sort_by_key(|one| !one.is_main);
+        for one in &upstreams {
+            let Some((_, release)) = self.proposal.moves.iter().find(|(moved, _)| moved.key() == one.key())
+            else {
+                continue;
+            };
+            let unusable =
+                || Failure::failed(format!("{:?} cannot replace {}", release.version, one.version));
+            let spelled = if one.is_main { own } else { &one.version };
+            let new =
+                translate(spelled, &one.version, &release.version).filter(|_| is_version(&release.version));
+            let values = values(one, release, (spelled.to_owned(), new.ok_or_else(unusable)?));
+            let before = swaps.len();
+            for file in &one.files {
+                swaps.extend(self.swap(file, release, &values)?);
+            }
+            let Some(label) = values.iter().find(|(old, new)| old != new).filter(|_| swaps.len() > before)
+            else {
+                continue;
+            };
+            if one.is_main {
+                version = values[0].clone();
+                labels.push(label.clone());
+            } else {
+                let name = release.debian.as_ref().map_or(&one.name, |upload| &upload.name);
+                let named = |separator| {
+                    (format!("{}{separator}{}", one.name, label.0), format!("{name}{separator}{}", label.1))
+                };
+                labels.push(named('_'));
+                // The directory that the archive unpacks to.
+                renames
+                    .extend([named('_'), named('-')].into_iter().filter(|(old, new)| !new.starts_with(old)));
+            }
+            renames.extend(branch_names(one, release));
+        }
+        if labels.is_empty() {
+            return Ok(());
+        }
+        let text = rename(&edit::swap_sources(&package.recipe.text, &version, &swaps), &renames);
+        verify(package, &text, &swaps)?;
+        let (from, to): (Vec<_>, Vec<_>) = labels.into_iter().unzip();
+        let moves_version = version.0 != version.1;
+        self.record(
+            package,
+            &if moves_version { version.clone() } else { (from.join(","), to.join(",")) },
+            text,
+        );
+        if moves_version {
+            self.test(package, &version, &renames);
+            self.pallets(package, &version, &renames);
+            self.lists(package, &version, &swaps[0])?;
+        }
+        Ok(())
+    }
+
+    /// The file of `release` that takes the place of `old`; `None` if `old` stays.
+    fn swap(&mut self, old: &Download, release: &Release, values: &[Pair]) -> Result<Option<Swap>> {
+        let mut url = edit::replace(&old.url, values);
+        if let Some((file, (directory, _))) = release.file.as_ref().zip(url.rsplit_once('/')) {
+            url = format!("{directory}/{file}");
+        }
+        let (mut checksum, mut pool, mut places) = (release.checksum, None, Vec::new());
+        if let Some((upload, old_pool)) = release.debian.as_ref().zip(old.pool.as_ref()) {
+            let role = |path| split_name(path).map(|(_, _, role)| role);
+            let missing = || Failure::failed(format!("Debian's index has no successor of {old_pool}"));
+            let file =
+                upload.files.iter().find(|file| role(&file.name) == role(old_pool)).ok_or_else(missing)?;
+            let (path, from_pool) = (upload.path(file), old.url.starts_with(VARIABLE));
+            // An archive that Debian has repacked is not what upstream's URL serves. Its name does not always say so:
+            // one that was made from git has only changed its compression.
+            let is_upstreams = index::upstream(&upload.version) == upload.release()
+                && (file.is_signed
+                    || with_compression(old_pool, &path) == *old_pool
+                        && !self.context.fetcher.mirrors.repacked.contains_key(&old.checksum));
+            if from_pool || is_upstreams {
+                let known = self.context.fetcher.mirrors.locations(&old.checksum);
+                let sites = known.filter(|place| {
+                    is_upstreams
+                        && place.starts_with("http")
+                        && snapshot::split(place).is_none()
+                        && place.contains(&values[0].0)
+                });
+                places.extend(sites.map(|site| with_compression(&edit::replace(site, values), &path)));
+                places.extend((!from_pool).then(|| spelled(&path)));
+                places.push(self.context.snapshot(upload.date, &path));
+                url = if from_pool { spelled(&path) } else { with_compression(&url, &path) };
+                (checksum, pool) = (Some(file.digest), Some(path));
+            } else {
+                places.push(format!("{REPACKED}{path}"));
+            }
+        }
+        if checksum == Some(old.checksum) && values[1].0 == values[1].1
+            || url == old.url && checksum.is_none()
+        {
+            return Ok(None);
+        }
+        let checksum = checksum.map_or_else(|| self.hash(&url, old.checksum), Ok)?;
+        let swap = Swap {
+            checksum: (old.checksum, checksum),
+            url: (old.url.clone(), url.clone()),
+            values: values.to_vec(),
+        };
+        self.plan.replacements.push(Replacement {
+            old: old.checksum,
+            new: Download { checksum, url, pool },
+            places,
+        });
+        Ok(Some(swap))
+    }
+
+    /// The hash of a file that no index vouches for.
+    fn hash(&mut self, url: &str, old: Digest) -> Result<Digest> {
+        if let Some(known) = self.plan.replacements.iter().find(|known| known.new.url == url) {
+            return Ok(known.new.checksum);
+        }
+        if self.preview && url.starts_with("http") {
+            self.plan.remarks.push(format!("no index has the hash of {url}: --write downloads it"));
+            return Ok(old);
+        }
+        if url.starts_with("http") {
+            self.plan.remarks.push(format!(
+                "the hash of {url} is that of the download: compare it with what upstream signs"
+            ));
+        }
+        self.context.download_unhashed(url)
+    }
+
+    fn record(&mut self, package: &Package, (from, to): &Pair, text: String) {
+        self.plan.files.insert(format!("packages/{}/{RECIPE}", package.name), text.clone());
+        self.plan.edits.retain(|edit| edit.package != package.name);
+        let old_text = package.recipe.text.to_string();
+        self.plan.edits.push(Edit {
+            package: package.name.clone(),
+            from: from.clone(),
+            to: to.clone(),
+            old_text,
+            text,
+        });
+    }
+
+    /// Tests often compare the version that a program prints.
+    fn test(&mut self, package: &Package, version: &Pair, renames: &[Pair]) {
+        let Some(Ok(test)) = self.context.tree.tests.get(&package.name).filter(|_| !self.preview) else {
+            return;
+        };
+        let mut pairs = vec![version.clone()];
+        for (checksum, source) in &test.needs.sources {
+            let url = edit::replace(&source.url.to_string(), &pairs[..1]);
+            if url != source.url.to_string() {
+                match self.hash(&url, *checksum) {
+                    Ok(new) => pairs.push((checksum.hex(), new.hex())),
+                    Err(why) => {
+                        return self.plan.remarks.push(format!("its test is unchanged: {}", why.line()));
+                    }
+                }
+            }
+        }
+        // A short number can mean anything.
+        let is_distinct = version.0.matches('.').count() > 1 || pairs.len() > 1;
+        let is_meant =
+            |line: &str| is_distinct || line.to_lowercase().contains("version") || line.contains(" -V");
+        let text = rename(&edit::replace_in(&test.recipe.text, &pairs, is_meant), renames);
+        if text != *test.recipe.text {
+            self.plan.files.insert(format!("packages/{}/{TEST}", package.name), text);
+        }
+    }
+
+    /// A pallet has the version of the part with its name or, without one, of any part.
+    fn pallets(&mut self, part: &Package, version: &Pair, renames: &[Pair]) {
+        let tree = self.context.tree;
+        for name in tree.dependents(&part.name).into_iter().filter(|name| name.group() == "pallet") {
+            let pallet = &tree.packages[name];
+            let main = pallet.dependencies().into_iter().find(|part| part.base() == name.base());
+            if main.is_none_or(|main| *main == part.name)
+                && edit::version(&pallet.recipe.text) == Some(&version.0)
+            {
+                self.record(
+                    pallet,
+                    version,
+                    rename(&edit::set_version(&pallet.recipe.text, version), renames),
+                );
+                self.test(pallet, version, renames);
+            }
+        }
+    }
+
+    /// A program's list of dependencies is written again from the lock file in its new archive.
+    fn lists(&mut self, program: &Package, version: &Pair, archive: &Swap) -> Result<()> {
+        let needs =
+            program.dependencies().into_iter().filter_map(|name| self.context.tree.packages.get(name));
+        for list in needs.filter(|list| upstream::is_list(list) && list.name.base() == program.name.base()) {
+            let heading = locked::heading(list).unwrap_or_default();
+            let text = match heading.split(' ').skip_while(|word| *word != "--lock").nth(1) {
+                Some(kind) => {
+                    let lock = self.lock_file(archive, kind)?;
+                    locked::from_text(self.context, &list.name, kind, &lock, heading.contains("--omit-dev"))?
+                        .recipe
+                }
+                None => {
+                    self.plan.remarks.push(format!(
+                        "if {} imports other modules, run tools/go-modules for {}",
+                        version.1, list.name
+                    ));
+                    edit::set_version(&list.recipe.text, version)
+                }
+            };
+            self.record(list, version, text);
+        }
+        Ok(())
+    }
+
+    fn lock_file(&self, archive: &Swap, name: &str) -> Result<String> {
+        let (url, mut found) = (&archive.url.1, None);
+        let places =
+            self.plan.replacements.iter().find(|one| one.new.url == *url).map_or(&[][..], |one| &one.places);
+        archive::walk(
+            self.context.download(url, places, &archive.checksum.1)?,
+            Limits::default(),
+            &mut |path, content| {
+                if path.split_once('/').map_or(path, |(_, rest)| rest) == name {
+                    found = Some(std::io::read_to_string(content)?);
+                }
+                Ok(())
+            },
+        )
+        .map_err(doing(format!("read {url}")))?;
+        found.ok_or_else(|| Failure::failed(format!("{url} has no {name} for its list of dependencies")))
+    }
+
+    fn mirrors(&mut self) -> Result<()> {
+        let mut table = Table::read(self.context.root)?;
+        let edited: BTreeSet<&Name> = self.plan.edits.iter().map(|edit| &edit.package).collect();
+        for Replacement { old, new, places } in &self.plan.replacements {
+            let mut users =
+                self.context.tree.packages.values().filter(|package| package.needs.sources.contains_key(old));
+            if users.all(|package| edited.contains(&package.name)) {
+                table.remove(old);
+            }
+            table.add(&new.checksum, places);
+        }
+        self.plan.files.extend(table.text().map(|text| (mirror_table::FILE.to_owned(), text)));
+        Ok(())
+    }
+}
+
+/// What changes in URLs: the definition's spelling of the version, the source's, and Debian's revision.
+fn values(upstream: &Upstream, release: &Release, spelled: Pair) -> Vec<Pair> {
+    let mut values = vec![spelled, (upstream.version.clone(), release.version.clone())];
+    if let Some((old, upload)) = upstream.revision.as_ref().zip(release.debian.as_ref()) {
+        values.push((old.clone(), upload.revision().to_owned()));
+    }
+    // Some sites have a directory for each branch.
+    let directory = |version| format!("{}/", branch(version));
+    values.extend(
+        release.debian.is_some().then(|| (directory(&upstream.version), directory(&release.version))),
+    );
+    values
+}
+
+/// What else changes when python3.13 becomes python3.14: that name, and the number in paths such as `pip3.13`.
+fn branch_names(upstream: &Upstream, release: &Release) -> Vec<Pair> {
+    let Some(upload) = release.debian.as_ref().filter(|upload| upload.name != upstream.name) else {
+        return Vec::new();
+    };
+    let number = |name: &str| name[index::family(name).len()..].to_owned();
+    let numbers = Some((number(&upstream.name), number(&upload.name))).filter(|(old, _)| old.contains('.'));
+    numbers.into_iter().chain([(upstream.name.clone(), upload.name.clone())]).collect()
+}
+
+fn rename(text: &str, renames: &[Pair]) -> String {
+    edit::replace_in(text, renames, |line| {
+        !line.starts_with('#') && !line.contains("licenses=") && !line.contains("--from=")
+    })
+}
+
+/// Follows a change from `.tar.gz` to `.tar.xz`.
+fn with_compression(url: &str, file: &str) -> String {
+    match (url.rsplit_once(".tar."), file.rsplit_once(".tar.")) {
+        (Some((stem, old)), Some((_, new))) if old.len() <= 4 => format!("{stem}.tar.{new}"),
+        _ => url.to_owned(),
+    }
+}
+
+/// Fails unless the new text downloads exactly what it should. A second file may have used the same argument.
+fn verify(package: &Package, text: &str, swaps: &[Swap]) -> Result<()> {
+    let downloads = |needs: &plan::Needs| -> BTreeMap<Digest, String> {
+        needs.sources.iter().map(|(checksum, source)| (*checksum, source.url.to_string())).collect()
+    };
+    let mut expected = downloads(&package.needs);
+    for swap in swaps {
+        expected.remove(&swap.checksum.0);
+        expected.insert(swap.checksum.1, swap.url.1.clone());
+    }
+    let needs =
+        containerfile::parse(RECIPE, text).ok().and_then(|recipe| plan::needs(&recipe, &package.args).ok());
+    match needs.is_some_and(|needs| downloads(&needs) == expected) {
+        true => Ok(()),
+        false => {
+            Err(Failure::failed(format!("the ADD lines of {} have to be changed by hand", package.name)))
+        }
+    }
+}

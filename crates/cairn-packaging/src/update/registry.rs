@@ -1,0 +1,99 @@
+//! Newer releases of crates, and of npm and Python packages.
+
+use super::upstream::Upstream;
+use super::{Newer, Release};
+use crate::Context;
+use crate::lock::{self, Hash};
+use crate::version::{branch, is_on_branch, is_prerelease};
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::plan::Registry;
+use cairn_fetch::fetch::resolve_crates;
+use cairn_fetch::index::compare;
+
+pub(super) fn newer(context: &Context<'_>, registry: Registry, upstream: &Upstream) -> Result<Newer> {
+    let failed = doing(format!("look up {}", upstream.name));
+    let releases = match registry {
+        Registry::Crates => {
+            let newest = |operator| crates(context, &[upstream], operator).map(|found| found.concat());
+            let mut releases = newest(">=")?;
+            if choose(upstream, releases.clone()).latest.is_some() {
+                // This fails if all of the branch is yanked.
+                releases.extend(newest("~").unwrap_or_default());
+            }
+            releases
+        }
+        Registry::Npm => {
+            let versions =
+                context.fetcher.npm_versions(&upstream.name, &context.scratch()?.path().join("versions"));
+            let versions = versions.map_err(failed)?;
+            versions
+                .iter()
+                .filter(|version| !version.contains('-') || **version == upstream.version)
+                .map(|version| Release::plain(version))
+                .collect()
+        }
+        Registry::Pypi => {
+            // A source archive follows a source archive, and a wheel one for the same platform.
+            let ending = upstream.files[0].url.rsplit(&upstream.version).next().unwrap_or_default();
+            let release = |(version, files): (String, Vec<String>)| Release {
+                file: files.into_iter().find(|file| file.ends_with(ending)),
+                ..Release::plain(&version)
+            };
+            context
+                .fetcher
+                .pypi_versions(&upstream.name)
+                .map_err(failed)?
+                .into_iter()
+                .map(release)
+                .filter(|release| release.file.is_some())
+                .collect()
+        }
+        Registry::Tree => Vec::new(),
+    };
+    if releases.is_empty() {
+        return Err(Failure::failed(format!("the registry lists no release of {}", upstream.name)));
+    }
+    Ok(choose(upstream, releases))
+}
+
+/// The newest compatible release of each crate in a list, from one run of cargo.
+pub(super) fn compatible_crates(context: &Context<'_>, list: &[&Upstream]) -> Result<Vec<Newer>> {
+    let choose = |(upstream, mut releases): (&&Upstream, Vec<Release>)| {
+        let major = upstream.version.split('.').next().filter(|major| *major != "0");
+        releases.retain(|release| is_on_branch(&release.version, major.unwrap_or(branch(&upstream.version))));
+        choose(upstream, releases)
+    };
+    Ok(list.iter().zip(crates(context, list, "^")?).map(choose).collect())
+}
+
+/// For each crate, the releases that cargo selects when `operator` precedes the version in use.
+fn crates(context: &Context<'_>, list: &[&Upstream], operator: &str) -> Result<Vec<Vec<Release>>> {
+    let requirements: Vec<_> =
+        list.iter().map(|one| (one.name.as_str(), format!("{operator}{}", one.version))).collect();
+    let text = resolve_crates(&requirements, context.scratch()?.path()).map_err(doing("look up crates"))?;
+    let lock = lock::read(&text, lock::Options::default()).map_err(doing("read cargo's answer"))?;
+    let releases = |Upstream { name, .. }: &&Upstream| {
+        let prefix = format!("{}/{name}/{name}-", Registry::Crates);
+        lock.files
+            .iter()
+            .filter_map(|file| {
+                let version = file.location.strip_prefix(&prefix)?.strip_suffix(".crate")?;
+                let Hash::Sha256(checksum) = file.hash else { return None };
+                Some(Release { checksum: Some(checksum), ..Release::plain(version) })
+            })
+            .collect()
+    };
+    Ok(list.iter().map(releases).collect())
+}
+
+fn choose(Upstream { version: current, .. }: &Upstream, mut releases: Vec<Release>) -> Newer {
+    releases.retain(|release| {
+        compare(&release.version, current).is_gt() && !is_prerelease(&release.version, current)
+    });
+    releases.sort_by(|a, b| compare(&b.version, &a.version));
+    let is_fix = |release: &&Release| is_on_branch(&release.version, branch(current));
+    Newer {
+        fix: releases.iter().find(is_fix).cloned(),
+        latest: releases.first().filter(|release| !is_fix(release)).cloned(),
+    }
+}
