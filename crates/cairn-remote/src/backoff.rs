@@ -27,18 +27,8 @@ impl Patience {
 
     /// Waits before the next try, or gives the failure back if it is final.
     pub async fn bear(&mut self, status: Status) -> Result<(), Status> {
-        let passing = matches!(
-            status.code(),
-            Code::Unavailable
-                | Code::ResourceExhausted
-                | Code::Aborted
-                | Code::DeadlineExceeded
-                | Code::Internal
-                | Code::Unknown
-                | Code::Cancelled
-        );
         let since = *self.since.get_or_insert_with(Instant::now);
-        if !passing || since.elapsed() > LIMIT {
+        if !is_transient(&status) || since.elapsed() > LIMIT {
             return Err(status);
         }
         // Many wait for the same server: they must not all come back at once.
@@ -48,6 +38,20 @@ impl Patience {
         self.pause = (self.pause * 2).min(MOST);
         Ok(())
     }
+}
+
+/// Whether the same request may succeed later.
+pub fn is_transient(status: &Status) -> bool {
+    matches!(
+        status.code(),
+        Code::Unavailable
+            | Code::ResourceExhausted
+            | Code::Aborted
+            | Code::DeadlineExceeded
+            | Code::Internal
+            | Code::Unknown
+            | Code::Cancelled
+    )
 }
 
 /// Different in each task at each moment, which is all that is wanted.

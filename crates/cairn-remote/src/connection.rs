@@ -1,26 +1,26 @@
 //! The way to a server, with TLS and a token where it wants them.
 
+use crate::headers::Headers;
 use bazel_remote_apis::build::bazel::remote::execution::v2 as api;
 use bazel_remote_apis::google::bytestream::byte_stream_client::ByteStreamClient;
 use std::time::Duration;
 use tonic::codegen::InterceptedService;
-use tonic::metadata::{Ascii, MetadataValue};
-use tonic::service::Interceptor;
 use tonic::transport::{Channel, ClientTlsConfig, Endpoint};
-use tonic::{Request, Status};
 
-/// Where the token is; a program's arguments are everybody's to read.
-const TOKEN: &str = "CAIRN_REMOTE_TOKEN";
+/// Servers refuse messages above 4 MiB, whatever they announce.
+const MAX_BATCH: usize = 3 << 20;
 
-type Service = InterceptedService<Channel, Token>;
+type Service = InterceptedService<Channel, Headers>;
 
 pub struct Connection {
     /// What the server calls its part for us, or nothing.
     pub instance: String,
     /// What a machine must be like, in the server's words.
     pub platform: Vec<(String, String)>,
+    /// The most bytes in one batch of blobs.
+    pub batch_limit: usize,
     channel: Channel,
-    token: Token,
+    headers: Headers,
 }
 
 impl Connection {
@@ -51,26 +51,28 @@ impl Connection {
             let settings = ClientTlsConfig::new().with_native_roots();
             endpoint = endpoint.tls_config(settings).map_err(|e| format!("{address}: {e}"))?;
         }
-        let token = std::env::var(TOKEN).ok().filter(|token| !token.is_empty());
-        let token = token.map(|token| format!("Bearer {token}").parse()).transpose();
-        let token = Token(token.map_err(|_| format!("{TOKEN} has characters that no token has"))?);
+        let headers = Headers::from_environment(tls)?;
         let channel =
             endpoint.connect().await.map_err(|e| format!("no server answers at {address}: {}", last(&e)))?;
         let instance = instance.trim_end_matches('/').to_owned();
-        let connection = Connection { instance, platform, channel, token };
+        let mut connection = Connection { instance, platform, batch_limit: MAX_BATCH, channel, headers };
         connection.check(address).await?;
         Ok(connection)
     }
 
-    /// Asks now what would fail later.
-    async fn check(&self, address: &str) -> Result<(), String> {
+    /// Asks now what would fail later, and learns the server's limits.
+    async fn check(&mut self, address: &str) -> Result<(), String> {
         let mut client = api::capabilities_client::CapabilitiesClient::with_interceptor(
             self.channel.clone(),
-            self.token.clone(),
+            self.headers.clone(),
         );
         let asked = api::GetCapabilitiesRequest { instance_name: self.instance.clone() };
         let said = client.get_capabilities(asked).await;
         let said = said.map_err(|status| format!("{address}: {}", status.message()))?.into_inner();
+        let announced = said.cache_capabilities.map_or(0, |cache| cache.max_batch_total_size_bytes);
+        if let Ok(limit @ 1..MAX_BATCH) = usize::try_from(announced) {
+            self.batch_limit = limit;
+        }
         let executes = said.execution_capabilities.is_some_and(|execution| execution.exec_enabled);
         if executes { Ok(()) } else { Err(format!("{address} stores files, but runs nothing")) }
     }
@@ -80,29 +82,16 @@ impl Connection {
     ) -> api::content_addressable_storage_client::ContentAddressableStorageClient<Service> {
         api::content_addressable_storage_client::ContentAddressableStorageClient::with_interceptor(
             self.channel.clone(),
-            self.token.clone(),
+            self.headers.clone(),
         )
     }
 
     pub fn bytes(&self) -> ByteStreamClient<Service> {
-        ByteStreamClient::with_interceptor(self.channel.clone(), self.token.clone())
+        ByteStreamClient::with_interceptor(self.channel.clone(), self.headers.clone())
     }
 
     pub fn execution(&self) -> api::execution_client::ExecutionClient<Service> {
-        api::execution_client::ExecutionClient::with_interceptor(self.channel.clone(), self.token.clone())
-    }
-}
-
-/// Puts the token, if there is one, into each request.
-#[derive(Clone)]
-pub struct Token(Option<MetadataValue<Ascii>>);
-
-impl Interceptor for Token {
-    fn call(&mut self, mut request: Request<()>) -> Result<Request<()>, Status> {
-        if let Some(token) = &self.0 {
-            request.metadata_mut().insert("authorization", token.clone());
-        }
-        Ok(request)
+        api::execution_client::ExecutionClient::with_interceptor(self.channel.clone(), self.headers.clone())
     }
 }
 

@@ -1,6 +1,6 @@
 //! One job from its inputs to its outputs, whatever fails on the way.
 
-use crate::backoff::Patience;
+use crate::backoff::{Patience, is_transient};
 use crate::connection::Connection;
 use crate::inputs;
 use crate::job::Job;
@@ -10,10 +10,17 @@ use bazel_remote_apis::google::longrunning::{Operation, operation};
 use bazel_remote_apis::google::protobuf;
 use prost::Message;
 use std::path::{Component, Path, PathBuf};
+use std::time::{Duration, Instant};
 use tonic::{Code, Status, Streaming};
 
-/// How often the server may lose an input, or damage an output, before we give up.
+/// How often the server may lose an input or a worker, or damage an output, before we give up.
 const TRIES: usize = 3;
+const RETRY_PAUSE: Duration = Duration::from_secs(1);
+/// A stream that lasted this long shows that the server works.
+const HEALTHY: Duration = Duration::from_secs(10);
+
+/// The outcome of an operation that the server has finished, unlike a failure to hear of it.
+type Finished = Result<api::ExecuteResponse, Status>;
 
 /// How the command ended.
 pub struct Ended {
@@ -57,7 +64,7 @@ pub async fn run(
         api::Action {
             command_digest: Some(command.digest.clone()),
             input_root_digest: Some(root),
-            timeout: Some(protobuf::Duration { seconds: job.seconds, nanos: 0 }),
+            timeout: (job.seconds > 0).then_some(protobuf::Duration { seconds: job.seconds, nanos: 0 }),
             platform: Some(platform).filter(|platform| !platform.properties.is_empty()),
             ..api::Action::default()
         }
@@ -65,20 +72,39 @@ pub async fn run(
     );
     let digest = action.digest.clone();
     blobs.extend([command, action]);
-    let (mut before, mut again) = (job.operation.clone(), false);
+    let (mut before, mut again) = (job.operation.clone(), job.no_cache);
     let mut last = Failure { what: String::new(), damaged: false };
     for _ in 0..TRIES {
         if before.is_none() {
             storage::upload(connection, &blobs).await?;
         }
         let response = match execute(connection, &digest, before.take(), again, named).await {
-            Ok(response) => response,
+            Ok(Ok(response)) => response,
+            Ok(Err(status)) if status.code() == Code::DeadlineExceeded => {
+                let what = format!(
+                    "the build timed out ({}): allow more with --remote-timeout SECONDS",
+                    status.message()
+                );
+                return Err(Failure { what, damaged: false });
+            }
+            // Servers disagree on the code for a timeout that is longer than they allow.
+            Ok(Err(status)) | Err(status)
+                if !is_transient(&status) && status.message().to_lowercase().contains("timeout") =>
+            {
+                let what = format!("{}: set another limit with --remote-timeout SECONDS", status.message());
+                return Err(Failure { what, damaged: false });
+            }
+            Ok(Err(status)) if is_transient(&status) || lacks_input(&status) => {
+                last = status.into();
+                tokio::time::sleep(RETRY_PAUSE).await;
+                continue;
+            }
             // Some input went away between the question and the work.
             Err(status) if lacks_input(&status) => {
                 last = status.into();
                 continue;
             }
-            Err(status) => return Err(status.into()),
+            Ok(Err(status)) | Err(status) => return Err(status.into()),
         };
         let result = response.result.unwrap_or_default();
         // Some servers remember failures, too, and this one may have been the machine's.
@@ -135,7 +161,7 @@ async fn execute(
     mut name: Option<String>,
     again: bool,
     named: &(dyn Fn(&str) + Sync),
-) -> Result<api::ExecuteResponse, Status> {
+) -> Result<Finished, Status> {
     let (mut client, mut patience) = (connection.execution(), Patience::new());
     loop {
         let stream = match &name {
@@ -154,8 +180,12 @@ async fn execute(
         };
         let ended = match stream {
             Ok(stream) => {
-                patience.renew();
-                follow(stream.into_inner(), &mut name, named).await
+                let opened = Instant::now();
+                let ended = follow(stream.into_inner(), &mut name, named).await;
+                if opened.elapsed() > HEALTHY {
+                    patience.renew();
+                }
+                ended
             }
             Err(status) => Err(status),
         };
@@ -168,6 +198,7 @@ async fn execute(
                 if name.is_some() && matches!(status.code(), Code::NotFound | Code::InvalidArgument) =>
             {
                 name = None;
+                patience.bear(Status::unavailable(status.message())).await?;
             }
             Err(status) if lacks_input(&status) => return Err(status),
             Err(status) => patience.bear(status).await?,
@@ -179,7 +210,7 @@ async fn follow(
     mut stream: Streaming<Operation>,
     name: &mut Option<String>,
     named: &(dyn Fn(&str) + Sync),
-) -> Result<Option<api::ExecuteResponse>, Status> {
+) -> Result<Option<Finished>, Status> {
     while let Some(operation) = stream.message().await? {
         if !operation.name.is_empty() && name.as_ref() != Some(&operation.name) {
             named(&operation.name);
@@ -195,11 +226,13 @@ async fn follow(
                 let response = api::ExecuteResponse::decode(&any.value[..]);
                 let response = response.map_err(|e| Status::data_loss(e.to_string()))?;
                 match response.status.as_ref().filter(|status| status.code != 0) {
-                    Some(status) => Err(Status::new(status.code.into(), status.message.clone())),
-                    None => Ok(Some(response)),
+                    Some(status) => Ok(Some(Err(Status::new(status.code.into(), status.message.clone())))),
+                    None => Ok(Some(Ok(response))),
                 }
             }
-            Some(operation::Result::Error(status)) => Err(Status::new(status.code.into(), status.message)),
+            Some(operation::Result::Error(status)) => {
+                Ok(Some(Err(Status::new(status.code.into(), status.message))))
+            }
             None => Ok(None),
         };
     }

@@ -15,8 +15,10 @@ pub struct Job {
     /// A folder that the command makes, and where it goes here.
     pub output: String,
     pub to: PathBuf,
-    /// After so many seconds the server ends the command.
+    /// After so many seconds the server ends the command; 0 leaves that to the server.
     pub seconds: i64,
+    /// No earlier result may be returned.
+    pub no_cache: bool,
     /// What an earlier try was called by the server: perhaps it still runs.
     pub operation: Option<String>,
 }
@@ -48,6 +50,7 @@ impl Job {
             output: text("output")?,
             to: text("to")?.into(),
             seconds: value.get("seconds")?.as_number()?,
+            no_cache: value.get("no_cache") == Some(&Value::Bool(true)),
             operation: text("operation"),
         })
     }

@@ -13,6 +13,7 @@
 mod backoff;
 mod connection;
 mod execution;
+mod headers;
 mod inputs;
 mod job;
 mod storage;

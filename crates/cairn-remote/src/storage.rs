@@ -13,8 +13,8 @@ use tokio::fs::File;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tonic::Status;
 
-/// Servers refuse messages above 4 MiB.
-const MESSAGE: usize = 3 << 20;
+/// What the digest and the framing add to a blob in a batch.
+const OVERHEAD: usize = 150;
 const PIECE: usize = 1 << 20;
 /// Digests in one question.
 const QUESTION: usize = 20_000;
@@ -76,17 +76,16 @@ pub async fn upload(connection: &Connection, blobs: &[Blob]) -> Result<(), Statu
     }
     let (mut batch, mut length) = (Vec::new(), 0);
     for blob in missing.iter().filter_map(|hash| by_hash.get(hash.as_str())) {
-        let size = usize::try_from(blob.digest.size_bytes).unwrap_or(usize::MAX);
-        if size > PIECE {
+        let size = usize::try_from(blob.digest.size_bytes).map_or(usize::MAX, |size| size + OVERHEAD);
+        if size > PIECE.min(connection.batch_limit) {
             write(connection, blob).await?;
             continue;
         }
-        if length + size > MESSAGE || batch.len() == 1000 {
+        if length + size > connection.batch_limit || batch.len() == 1000 {
             send(connection, std::mem::take(&mut batch)).await?;
             length = 0;
         }
-        // The digest and its frame count, too.
-        length += size + 150;
+        length += size;
         batch.push(api::batch_update_blobs_request::Request {
             digest: Some(blob.digest.clone()),
             data: blob.read().await?,
