@@ -22,6 +22,7 @@
 //! | [`drivers`] | Docker, Podman and Buildah |
 //! | [`engine`] | packages in order (`worklist`), one package (`build`), its steps (`stage`) |
 //! | [`reproduce`], [`diff`] | building again, and comparing images |
+//! | [`remote`], [`gc`], [`seeds`] | other machines; what a store must keep; the unreadable bytes below an image |
 //!
 //! This crate knows neither the network nor signatures: sources come through the
 //! [`Sources`] trait, what happens is told through [`Progress`].
@@ -42,8 +43,11 @@ pub mod sources;
 pub mod engine;
 
 pub mod diff;
+pub mod gc;
 pub mod listing;
+pub mod remote;
 pub mod reproduce;
+pub mod seeds;
 
 pub use engine::{Attempt, Built, Engine, Options, Part, Shell, ShellEnd, StepTime, Streams};
 pub use engine::{logs, record, request, workers};

@@ -10,9 +10,12 @@
 //! differs inside a RUN is decided by [`conditions`]; what a RUN may never see (locale, time
 //! zone, umask and environment of whoever builds) is for the witness to make different.
 
+mod child;
 pub mod conditions;
 pub mod ledger;
+pub mod second_site;
 pub mod second_store;
+pub mod witnesses;
 
 use std::collections::BTreeMap;
 use std::io;

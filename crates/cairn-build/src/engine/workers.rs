@@ -11,7 +11,7 @@ use cairn_core::tree::{self, Name};
 use crate::engine::Built;
 use crate::sources::Sources;
 
-/// Builds packages elsewhere. `cairn` implements it with the Remote Execution API.
+/// Builds packages elsewhere. [`crate::remote`] implements it with the Remote Execution API.
 pub trait Workers: Send + Sync {
     /// The image of `order`, whose blobs are in the store then; `None` if it must be built here after all.
     ///

@@ -6,13 +6,13 @@ use std::path::PathBuf;
 /// One package.
 #[derive(Debug, Args)]
 pub struct Name {
-    /// The package: gcc, core/gcc or packages/core/gcc
+    /// The package: zlib, core/zlib or packages/core/zlib
     pub name: String,
 }
 
 #[derive(Debug, Args)]
 pub struct Names {
-    /// Packages: gcc, core/gcc or packages/core/gcc
+    /// Packages: zlib, core/zlib or packages/core/zlib
     #[arg(value_name = "NAME")]
     pub names: Vec<String>,
 }
@@ -22,10 +22,10 @@ pub struct How {
     /// The engine that runs the build
     #[arg(long, value_enum, default_value_t = EngineName::Embedded)]
     pub engine: EngineName,
-    /// Packages to build at the same time [default: half the processors]
+    /// Packages to build at the same time [default: half the CPUs]
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub jobs: Option<u16>,
-    /// Processors that each build sees [default: 2, and those that no other build uses]
+    /// CPUs that each build sees [default: 2, and those that no other build uses]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1024))]
     pub cpus: Option<u32>,
     /// Ignore cached results and run every step again
@@ -52,8 +52,13 @@ pub enum EngineName {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  cairn build zlib               build it and check its digest
+  cairn build --dry-run python   what would be built, and for how long
+  cairn build --update zlib      record a new digest")]
 pub struct Build {
-    /// Packages: gcc, core/gcc or packages/core/gcc. With :STAGE, build only as far as that
+    /// Packages: zlib, core/zlib or packages/core/zlib. With :STAGE, build only as far as that
     /// stage and compare nothing
     #[arg(value_name = "NAME[:STAGE]")]
     pub names: Vec<String>,
@@ -68,6 +73,15 @@ pub struct Build {
     /// Let other machines build, behind a server that speaks the Remote Execution API (docs/farm.md)
     #[arg(long, value_name = "ADDRESS", conflicts_with = "engine")]
     pub remote: Option<String>,
+    /// How long the server lets one package build; 0 for the server's default
+    #[arg(long, value_name = "SECONDS", default_value_t = 7200, requires = "remote")]
+    pub remote_timeout: u32,
+    /// A header for each request to the server. Can be repeated. Put secrets in $CAIRN_REMOTE_HEADERS, one per line
+    #[arg(long, value_name = "NAME=VALUE", requires = "remote")]
+    pub remote_header: Vec<String>,
+    /// Send $CAIRN_REMOTE_TOKEN and the headers even without TLS
+    #[arg(long, requires = "remote")]
+    pub remote_insecure: bool,
     /// Build as if NAME were another package, as with Docker's option: to see, say, whether an
     /// image depends on the compiler that its build began with. Can be given several times
     #[arg(long, value_name = "NAME=OTHER", conflicts_with = "update")]
@@ -90,13 +104,14 @@ pub struct Build {
 
 #[derive(Debug, Args, Clone, Default)]
 pub struct Finished {
-    /// Take finished images from this OCI layout, an unpacked folder, if `cairn verify`
+    /// Take finished images from this OCI layout, an unpacked directory, if `cairn verify`
     /// trusts them; build the others. Can be given several times
     #[arg(long, value_name = "DIR", conflicts_with = "no_cache")]
     pub from_layout: Vec<PathBuf>,
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn export --local python - | docker load")]
 pub struct Export {
     /// The package: python, core/python or packages/core/python
     pub name: String,
@@ -112,6 +127,10 @@ pub struct Export {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  cairn test zlib              its own test
+  cairn test --upstream zlib   the suite in its sources")]
 pub struct Test {
     #[command(flatten)]
     pub packages: Names,
@@ -126,6 +145,7 @@ pub struct Test {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn reproduce --with podman zlib")]
 pub struct Reproduce {
     #[command(flatten)]
     pub packages: Names,
@@ -169,7 +189,7 @@ pub enum SameName {
     Clock,
     /// The order in which directories are listed
     Directories,
-    /// The number of processors
+    /// The number of CPUs
     Cpus,
     /// The machine's name
     Hostname,
@@ -180,6 +200,7 @@ pub enum SameName {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn diff zlib theirs.tgz")]
 pub struct Diff {
     /// A package (its last build), a digest in the store, or a file from `cairn export`
     pub first: String,
@@ -188,6 +209,7 @@ pub struct Diff {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn log --follow core/gcc")]
 pub struct Log {
     /// The package; with --times also NAME:STAGE
     #[arg(value_name = "NAME[:STAGE]")]
@@ -204,6 +226,11 @@ pub struct Log {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  cairn fetch python                                   all that a build of it needs
+  cairn fetch --all /srv/sources                       the whole tree, as a mirror
+  cairn fetch --set-mirror http://deb.example/debian   use this mirror from now on")]
 pub struct Fetch {
     #[command(flatten)]
     pub packages: Names,
@@ -217,6 +244,7 @@ pub struct Fetch {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn gc --keep-days 7")]
 pub struct Gc {
     /// Show what would be removed, and remove nothing
     #[arg(long)]
@@ -230,6 +258,7 @@ pub struct Gc {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn fsck --delete")]
 pub struct Fsck {
     /// Delete damaged files; they are fetched or built again when needed
     #[arg(long)]
@@ -237,6 +266,7 @@ pub struct Fsck {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn shell zlib:build -- ls -l")]
 pub struct Shell {
     /// The package, or NAME:STAGE [default stage: the last]
     #[arg(value_name = "NAME[:STAGE]")]

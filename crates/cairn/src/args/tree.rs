@@ -5,6 +5,7 @@ use clap::Args;
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn list editor")]
 pub struct List {
     /// List only packages with all of these words in their name or description
     #[arg(value_name = "WORD")]
@@ -15,6 +16,7 @@ pub struct List {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn graph --users openssl")]
 pub struct Graph {
     #[command(flatten)]
     pub packages: Names,
@@ -24,6 +26,7 @@ pub struct Graph {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn why zlib python")]
 pub struct Why {
     /// The package that is needed
     pub needed: String,
@@ -32,6 +35,7 @@ pub struct Why {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn lint core/zlib")]
 pub struct Lint {
     #[command(flatten)]
     pub packages: Names,
@@ -61,6 +65,12 @@ pub struct New {
 }
 
 #[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  cairn update                                 list fixes and new versions
+  cairn update --fixes --commit                build, test and commit each fix
+  cairn update --write lz4 --to 1.10.0         move to a version that you choose
+  cairn update --lock Cargo.lock crates/just   write a list of crates again")]
 pub struct Update {
     #[command(flatten)]
     pub packages: Names,

@@ -4,8 +4,9 @@ use crate::args::{Build, Global, Names};
 use crate::commands::{finished, stage};
 use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, count, duration, milliseconds, print_json};
-use crate::remote::{self, Farm, JOBS};
+use crate::remote;
 use crate::session;
+use cairn_build::remote::{Farm, JOBS};
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
 use cairn_core::graph;
@@ -46,11 +47,8 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
             && !args.update
             && !engine.unfinished(&targets).map_err(|e| session::failure(&e))?.is_empty()
         {
-            if remote::exposes_token(address) {
-                output.warn("CAIRN_REMOTE_TOKEN is sent unencrypted: use grpcs://");
-            }
             engine.workers =
-                Some(Arc::new(Farm::open(address, engine.store.clone(), args.how.cpus.unwrap_or(0))?));
+                Some(Arc::new(Farm::open(&remote::settings(address, args), engine.store.clone())?));
             engine.options.jobs = args.how.jobs.map_or(JOBS, usize::from);
         }
         let built = if args.keep_going {

@@ -2,9 +2,9 @@
 //!
 //! Nobody gets into it but the user who builds there: what is built may have setuid programs.
 
-use crate::args::{Reproduce, SameName};
-use crate::error::{Failure, Result, doing};
-use cairn_build::Engine;
+use super::Same;
+use crate::Engine;
+use cairn_core::failure::{Result, doing};
 use cairn_core::store::remove_all;
 use cairn_core::tree::Name;
 use rustix::fs::{FlockOperation, flock};
@@ -28,9 +28,9 @@ pub struct Elsewhere {
 
 impl Elsewhere {
     /// Copies the definitions of `names` (and the tool, if another user must run it).
-    pub fn new(engine: &Engine, args: &Reproduce, names: &[Name]) -> Result<Elsewhere> {
-        let user = other_user(args);
-        let root = match &args.place {
+    pub fn new(engine: &Engine, given: Option<&Path>, same: &[Same], names: &[Name]) -> Result<Elsewhere> {
+        let user = other_user(same);
+        let root = match given {
             Some(place) => std::path::absolute(place).map_err(doing(format!("find {}", place.display())))?,
             None => place(engine.store.home(), user.is_some()),
         };
@@ -92,10 +92,8 @@ impl Drop for Elsewhere {
             return;
         }
         let whole = self.root.parent().unwrap_or(&self.root);
-        if let Err(error) = remove_all(whole) {
-            let failure: Failure = doing(format!("remove {}", whole.display()))(error);
-            eprintln!("{}", failure.what);
-        }
+        // What remains is swept away by the next run.
+        let _ = remove_all(whole);
     }
 }
 
@@ -135,8 +133,8 @@ fn sweep(place: &Path) {
 }
 
 /// Root can become anybody: a number that no account has.
-fn other_user(args: &Reproduce) -> Option<u32> {
-    if !rustix::process::geteuid().is_root() || args.same.contains(&SameName::User) {
+fn other_user(same: &[Same]) -> Option<u32> {
+    if !rustix::process::geteuid().is_root() || same.contains(&Same::User) {
         return None;
     }
     let accounts = fs::read_to_string("/etc/passwd").unwrap_or_default();

@@ -4,15 +4,12 @@
 //! other clock, processors and so on are what it shows its RUN lines (`--elsewhere`).
 
 use super::second_site::Elsewhere;
-use crate::args::{Reproduce, SameName};
-use crate::output::Output;
-use cairn_build::Engine;
-use cairn_build::diff::Known;
-use cairn_build::drivers::Foreign;
-use cairn_build::reproduce::{Same, Witness, conditions};
+use crate::Engine;
+use crate::diff::Known;
+use crate::drivers::Foreign;
+use crate::reproduce::{Same, Witness, conditions};
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
-use clap::ValueEnum;
 use std::collections::BTreeMap;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -30,19 +27,18 @@ pub struct Child<'a> {
     store: PathBuf,
     /// `None` is cairn itself.
     engine: Option<Foreign>,
-    same: Vec<SameName>,
+    same: Vec<Same>,
     known: Known,
     options: Vec<String>,
 }
 
 impl<'a> Child<'a> {
     /// cairn's own engine, under other conditions.
-    pub fn cairn(engine: &Engine, args: &Reproduce, output: Output, elsewhere: &'a Elsewhere) -> Self {
+    pub fn cairn(engine: &Engine, same: &[Same], quiet: bool, elsewhere: &'a Elsewhere) -> Self {
         let ours = &engine.options.circumstances;
-        let same: Vec<Same> = args.same.iter().map(|same| (*same).into()).collect();
-        let theirs = conditions::other(ours, &same);
-        let mut child = Child::new(None, engine, output, elsewhere, 1);
-        child.same.clone_from(&args.same);
+        let theirs = conditions::other(ours, same);
+        let mut child = Child::new(None, engine, quiet, elsewhere, 1);
+        child.same = same.to_vec();
         child.known = Known { user: elsewhere.user, ..conditions::known(ours, &theirs) };
         child
     }
@@ -51,17 +47,17 @@ impl<'a> Child<'a> {
     pub fn foreign(
         foreign: Foreign,
         engine: &Engine,
-        output: Output,
+        quiet: bool,
         elsewhere: &'a Elsewhere,
         number: usize,
     ) -> Self {
-        Child::new(Some(foreign), engine, output, elsewhere, number)
+        Child::new(Some(foreign), engine, quiet, elsewhere, number)
     }
 
     fn new(
         foreign: Option<Foreign>,
         engine: &Engine,
-        output: Output,
+        quiet: bool,
         elsewhere: &'a Elsewhere,
         number: usize,
     ) -> Self {
@@ -72,7 +68,7 @@ impl<'a> Child<'a> {
             "--offline".to_owned(),
             "--uncompared".to_owned(),
         ];
-        if output.quiet || output.json {
+        if quiet {
             options.push("--quiet".to_owned());
         }
         let name = match (foreign, elsewhere.user) {
@@ -93,8 +89,7 @@ impl<'a> Child<'a> {
         command.arg("build").args(&self.options);
         if self.engine.is_none() {
             command.arg("--elsewhere");
-            let same = self.same.iter().filter_map(|same| same.to_possible_value());
-            command.args(same.map(|value| format!("--same={}", value.get_name())));
+            command.args(self.same.iter().map(|same| format!("--same={same:?}").to_lowercase()));
             // Nothing of ours, but what finds programs and shows progress.
             command.env_clear();
             let kept = ["PATH", "TERM", "NO_COLOR"];

@@ -1,0 +1,122 @@
+//! Garbage collection: what the package trees that use a store still need.
+
+use crate::engine::roots_except;
+use crate::progress::Silent;
+use crate::{Engine, Options};
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::graph;
+use cairn_core::report::Report;
+use cairn_core::store::{Freed, Kept, Store};
+use cairn_core::text::visible;
+use cairn_core::tree::{Name, StatCache, Tree};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::sync::Arc;
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
+
+/// For how long the work of a tree is kept that cannot be read just now.
+const ABSENT_DAYS: u32 = 30;
+
+pub struct Policy {
+    pub dry_run: bool,
+    /// Also keep what was used in so many days.
+    pub keep_days: Option<u32>,
+    /// Treat a missing tree as deleted, even if its disk may be unmounted.
+    pub forget_missing: bool,
+}
+
+/// Removes what no tree needs. `engine` is that of the tree at `own`, and must hold the only handles of the store.
+pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Report) -> Result<Freed> {
+    engine.progress = Arc::new(Silent);
+    let store = engine.store.clone();
+    let waiting = || report.note("Waiting until no other cairn uses the store");
+    store.exclude(waiting).map_err(doing("have the store alone"))?;
+    let memory = store.home().join("stat");
+    let mut kept = Kept::default();
+    report.note("Looking for what the package trees need");
+    let mut all_known = keep(&engine, &mut kept, report)?;
+    drop(engine);
+    let mut trees = BTreeSet::from([own.to_owned()]);
+    for root in store.users().into_iter().chain(StatCache::trees(&memory)) {
+        if !trees.insert(root.clone()) {
+            continue;
+        }
+        let shown = visible(root.display().to_string());
+        if root.join("packages").is_dir() {
+            match other(&root, &store).and_then(|engine| keep(&engine, &mut kept, report)) {
+                Ok(readable) => {
+                    all_known &= readable;
+                    continue;
+                }
+                Err(failure) => {
+                    report.note(&format!("{shown} cannot be read: {}", failure.what));
+                    keep_unreadable(&store, &[], &mut kept)?;
+                }
+            }
+        } else if policy.forget_missing || root.parent().is_some_and(Path::exists) {
+            trees.remove(&root);
+            if !policy.dry_run {
+                store.unregister(&root);
+            }
+            continue;
+        } else {
+            report
+                .note(&format!("{shown} is not there: is its disk mounted? (If deleted: --forget-missing)"));
+        }
+        all_known = false;
+    }
+    let mut days = policy.keep_days;
+    if !all_known {
+        report.note(&format!("So everything that was used in the last {ABSENT_DAYS} days is kept"));
+        days = days.max(Some(ABSENT_DAYS));
+    }
+    let day = Duration::from_secs(24 * 60 * 60);
+    kept.since = days.map(|days| SystemTime::now().checked_sub(day * days).unwrap_or(UNIX_EPOCH));
+    if !policy.dry_run {
+        // It only saves time.
+        let _ = StatCache::keep_only(&memory, &trees);
+    }
+    let store = Arc::into_inner(store).expect("only the engines had it besides");
+    store.collect_reporting(&kept, policy.dry_run, report).map_err(doing("remove what is not needed"))
+}
+
+/// An engine that knows what another tree needs.
+fn other(root: &Path, store: &Arc<Store>) -> Result<Engine> {
+    let cache = StatCache::read(&store.home().join("stat"), SystemTime::now());
+    let tree = Tree::load_with(&root.join("packages"), BTreeMap::new(), &cache)
+        .map_err(doing("read the package tree"))?
+        .with_tests();
+    let mut engine = Engine::new(store.clone(), Arc::new(tree), Options::default());
+    engine.load_digests(&root.join("digests")).map_err(|error| Failure::from(&error))?;
+    Ok(engine)
+}
+
+/// Adds what the tree of `engine` needs; gives whether all of its definitions could be read.
+fn keep(engine: &Engine, kept: &mut Kept, report: &dyn Report) -> Result<bool> {
+    kept.roots.extend(engine.roots().map_err(|error| Failure::from(&error))?);
+    let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
+    kept.logs.extend(names.map(Name::flat));
+    let readable = graph::sound(&engine.tree);
+    let stuck =
+        engine.tree.packages.keys().filter(|name| !name.is_test() && readable.binary_search(name).is_err());
+    let stuck = stuck.map(|name| format!("{name} needs a package that is missing or cannot be read"));
+    let mut problems: Vec<String> = engine.tree.problems().map(ToString::to_string).collect();
+    problems.extend(stuck.take(3));
+    for problem in &problems {
+        report.note(&format!(
+            "Keeping the work of an unreadable definition: {}",
+            problem.lines().next().unwrap_or_default()
+        ));
+    }
+    if !problems.is_empty() {
+        keep_unreadable(&engine.store, &readable, kept)?;
+    }
+    Ok(problems.is_empty())
+}
+
+/// Adds all sources, and every image of a package that is not among `readable`, however old.
+fn keep_unreadable(store: &Store, readable: &[Name], kept: &mut Kept) -> Result<()> {
+    kept.roots.extend(roots_except(store, readable).map_err(|error| Failure::from(&error))?);
+    kept.all_sources = true;
+    Ok(())
+}

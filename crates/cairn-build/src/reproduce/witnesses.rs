@@ -1,0 +1,141 @@
+//! Who builds a second time, and what counts as reproduced already.
+
+use super::child::Child;
+use super::second_site::Elsewhere;
+use super::{ReproduceError, Reproduced, Same, Witness, ledger};
+use crate::drivers::Foreign;
+use crate::record::BuildRecord;
+use crate::{Built, Engine, Error};
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::report::Report;
+use cairn_core::tree::Name;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::sync::{Arc, Mutex};
+
+/// The name of cairn's own engine.
+const EMBEDDED: &str = "embedded";
+
+pub struct Witnesses {
+    /// Other engines that must build.
+    pub named: Vec<Foreign>,
+    /// Also use the first other engine that answers.
+    pub auto: bool,
+    /// Conditions that are not varied.
+    pub same: Vec<Same>,
+    /// Rebuild the dependencies too.
+    pub all: bool,
+    /// The second builds show no progress.
+    pub quiet: bool,
+}
+
+impl Witnesses {
+    fn engines(&self, first: &Engine) -> Vec<Foreign> {
+        let mut all = [Foreign::Docker, Foreign::Podman, Foreign::Buildah].into_iter();
+        let mut chosen = self.named.clone();
+        chosen.extend(
+            all.find(|engine| self.auto && Some(*engine) != first.options.foreign && engine.answers()),
+        );
+        chosen.dedup();
+        chosen
+    }
+
+    /// Who has reproduced a build here before. That counts only if it included the engines named now and, if a
+    /// ledger is given, is `recorded` there.
+    pub fn earlier(
+        &self,
+        engine: &Engine,
+        record: &BuildRecord,
+        recorded: Option<&BTreeSet<ledger::Entry>>,
+    ) -> Result<Option<String>> {
+        let known = engine.reproduced(record);
+        let known = known.map_err(|e| Failure::failed("the store cannot be read").because(&e))?;
+        let is_recorded =
+            |name: &str| recorded.is_none_or(|all| all.contains(&ledger::Entry::here(record, name)));
+        let is_enough = |witnesses: &String| {
+            let mut named = self.named.iter().copied().map(Foreign::name);
+            is_recorded(EMBEDDED)
+                && named.all(|name| is_recorded(name) && witnesses.to_lowercase().contains(name))
+        };
+        Ok(known.filter(is_enough))
+    }
+}
+
+/// Fails before any build if an engine that was asked for by name does not answer.
+pub fn require_engines(witnesses: &Witnesses) -> Result<()> {
+    let Some(missing) = witnesses.named.iter().find(|engine| !engine.answers()) else { return Ok(()) };
+    Err(Failure::failed(format!("{} is not installed, or does not answer", missing.name()))
+        .hint(format!("{} version    # shows why", missing.name()))
+        .hint("cairn reproduce --with none    # without another engine"))
+}
+
+/// Fails if an engine was asked for by name and cannot build all the targets.
+pub fn require_support(engine: &Engine, witnesses: &Witnesses, targets: &[Name]) -> Result<()> {
+    let Some(named) = witnesses.named.first() else { return Ok(()) };
+    for name in targets {
+        if let Some(reason) = engine.refusal(name).map_err(|error| Failure::from(&error))? {
+            return Err(Failure::failed(format!("{} cannot build {name}", named.name()))
+                .cause(reason)
+                .hint(format!("cairn reproduce --with none {name}    # without another engine")));
+        }
+    }
+    Ok(())
+}
+
+/// Records the packages on which all builds agreed.
+pub fn record(root: &Path, results: &[(&str, Reproduced)], different: &[String]) -> Result<()> {
+    for (engine, result) in results {
+        let build = &result.first.record;
+        if !different.contains(&build.name.to_string()) {
+            ledger::add(root, ledger::Entry::here(build, engine))
+                .map_err(doing(format!("write {}", ledger::FILE)))?;
+        }
+    }
+    Ok(())
+}
+
+/// The first build. Images that are not the recorded ones are reproduced all the same, so that
+/// this machine can dispute those; the difference is reported at the end.
+pub fn first(engine: &mut Engine, targets: &[Name]) -> Result<(Vec<Arc<Built>>, Option<Failure>)> {
+    match engine.build(targets) {
+        Ok(built) => Ok((built, None)),
+        // Nothing may be built on a bootstrap package that differs.
+        Err(Error::DigestDiffers(all)) if all.iter().all(|difference| difference.stopped.is_empty()) => {
+            engine.digests = Mutex::default();
+            let failure = Failure::from(&Error::DigestDiffers(all));
+            Ok((engine.build(targets).map_err(|error| Failure::from(&error))?, Some(failure)))
+        }
+        Err(error) => Err(Failure::from(&error)),
+    }
+}
+
+/// Lets cairn itself and the other engines build again. Each result comes with its engine's name.
+pub fn ask(
+    engine: &Engine,
+    witnesses: &Witnesses,
+    report: &dyn Report,
+    targets: &[Name],
+    elsewhere: &Elsewhere,
+) -> std::result::Result<Vec<(&'static str, Reproduced)>, ReproduceError> {
+    let told = &mut |name: &Name| report.note(&format!("{name}: comparing"));
+    let mut own = Child::cairn(engine, &witnesses.same, witnesses.quiet, elsewhere);
+    let results = engine.reproduce(targets, witnesses.all, &mut [&mut own as &mut dyn Witness], told)?;
+    let mut results: Vec<_> = results.into_iter().map(|result| (EMBEDDED, result)).collect();
+    for (index, foreign) in witnesses.engines(engine).into_iter().enumerate() {
+        // An engine that `auto` chose skips the packages that it cannot build.
+        let mut able = Vec::new();
+        for name in targets {
+            match engine.refusal(name)? {
+                None => able.push(name.clone()),
+                Some(why) => report.note(&format!("{name}: not built by {}: {why}", foreign.name())),
+            }
+        }
+        if able.is_empty() {
+            continue;
+        }
+        let mut other = Child::foreign(foreign, engine, witnesses.quiet, elsewhere, index + 2);
+        let theirs = engine.reproduce(&able, false, &mut [&mut other as &mut dyn Witness], told)?;
+        results.extend(theirs.into_iter().map(|result| (foreign.name(), result)));
+    }
+    Ok(results)
+}

@@ -1,0 +1,193 @@
+//! The opaque bytes that an image rests on.
+//!
+//! Opaque is what a person cannot read: a file of a definition that is no UTF-8 text or
+//! has control characters, every image from outside the tree, and what a package's file
+//! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
+//! tree or in a source archive with a stated hash.
+
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::graph;
+use cairn_core::plan::ImageRef;
+use cairn_core::text::{count, is_text, visible, without_mark};
+use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
+use std::collections::BTreeMap;
+use std::fs;
+
+/// `hex0`, the program that docs/bootstrap/hex0.md explains byte by byte.
+const SEED: &str = "f9da99bcfe554fcd609eaeb8ccb7b60dbed2ab6cd494049f1a9173a495455700";
+
+/// How a line of `opaque` begins its reason, before a colon and in any case, if the file gets into the image.
+const INSTALLED: &str = "installed";
+
+/// How it begins if the file is a starting compiler, which compiles a compiler and is then thrown away.
+const COMPILER: &str = "compiler";
+
+/// One opaque thing.
+pub struct Opaque {
+    pub place: String,
+    pub bytes: Option<u64>,
+    /// `None`: a file in a source archive, which has the hash.
+    pub digest: Option<Digest>,
+    /// What it is, if somebody wrote that down.
+    pub what: String,
+    /// Whether it is a starting compiler.
+    compiler: bool,
+}
+
+impl Opaque {
+    pub fn is_seed(&self) -> bool {
+        self.digest.is_some_and(|digest| digest.hex() == SEED)
+    }
+
+    pub fn line(&self) -> String {
+        let bytes = self.bytes.map(|bytes| format!("{bytes} bytes"));
+        let what = Some(self.what.clone()).filter(|what| !what.is_empty());
+        let digest = self.digest.map(|digest| digest.to_string());
+        let facts: Vec<String> = [bytes, what, digest].into_iter().flatten().collect();
+        format!("{}: {}", visible(&self.place), visible(facts.join(", ")))
+    }
+}
+
+/// What is opaque below many packages, a line for each thing. Every file is read once.
+pub fn lines(tree: &Tree, targets: &[tree::Name]) -> Result<BTreeMap<tree::Name, Vec<String>>> {
+    let order = |of: &[tree::Name]| graph::order(tree, of).map_err(doing("order the packages"));
+    let mut own = BTreeMap::new();
+    for node in order(targets)? {
+        let lines: Vec<String> = opaque(&tree.packages[&node.name])?.iter().map(Opaque::line).collect();
+        own.insert(node.name, lines);
+    }
+    let below = |target: &tree::Name| {
+        let nodes = order(std::slice::from_ref(target))?;
+        Ok((target.clone(), nodes.iter().flat_map(|node| own[&node.name].iter().cloned()).collect()))
+    };
+    targets.iter().map(below).collect()
+}
+
+/// What lies below an image, itself included.
+pub struct Below {
+    pub found: Vec<Opaque>,
+    pub definitions: usize,
+    pub sources: usize,
+}
+
+pub fn below(tree: &Tree, target: &tree::Name) -> Result<Below> {
+    let order = graph::order(tree, std::slice::from_ref(target))
+        .map_err(doing(format!("order what {target} needs")))?;
+    let mut found = Vec::new();
+    for node in &order {
+        found.extend(opaque(&tree.packages[&node.name])?);
+    }
+    let sources = order.iter().map(|node| tree.packages[&node.name].needs.sources.len()).sum();
+    Ok(Below { found, definitions: order.len(), sources })
+}
+
+/// What one package adds.
+fn opaque(package: &Package) -> Result<Vec<Opaque>> {
+    let mut found = Vec::new();
+    for file in &package.files {
+        let FileKind::File { digest, .. } = file.kind else { continue };
+        let path = package.dir.join(&file.path);
+        let bytes = fs::read(&path).map_err(doing(format!("read {}", path.display())))?;
+        if !is_text(&bytes) {
+            let place = format!("packages/{}/{}", package.name, file.path);
+            let (bytes, digest) = (Some(bytes.len() as u64), Some(digest));
+            found.push(Opaque { place, bytes, digest, what: String::new(), compiler: false });
+        }
+    }
+    for image in package.foreign_images() {
+        if let ImageRef::Digest { name, digest } = image {
+            let what = "an image from outside the tree".to_owned();
+            found.push(Opaque {
+                place: name.clone(),
+                bytes: None,
+                digest: Some(*digest),
+                what,
+                compiler: false,
+            });
+        }
+    }
+    found.extend(installed(package)?);
+    Ok(found)
+}
+
+/// The opaque files of a package's sources that get into its image, and its starting compilers.
+fn installed(package: &Package) -> Result<Vec<Opaque>> {
+    // It may be a link to the list of another package.
+    let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
+    let text = tree::read_text(packages, &format!("{}/{OPAQUE}", package.name))
+        .map_err(doing(format!("read {OPAQUE} of {}", package.name)))?;
+    let text = text.unwrap_or_default();
+    let line = |line: &str| {
+        let (pattern, reason) = line.trim().split_once(char::is_whitespace)?;
+        let (keyword, what) = reason.split_once(':')?;
+        let [compiler, installed] =
+            [COMPILER, INSTALLED].map(|word| keyword.trim().eq_ignore_ascii_case(word));
+        let place = format!("{}, in its sources: {pattern}", package.name);
+        (compiler || installed).then(|| Opaque {
+            place,
+            bytes: None,
+            digest: None,
+            what: what.trim().to_owned(),
+            compiler,
+        })
+    };
+    Ok(without_mark(&text)
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .filter_map(line)
+        .collect())
+}
+
+/// The answer in short.
+pub fn sum(found: &[Opaque]) -> String {
+    let seeds = found.iter().filter(|opaque| opaque.is_seed()).count();
+    let compilers = found.iter().filter(|opaque| opaque.compiler).count();
+    let others = found.len() - seeds - compilers;
+    let verb = if others == 1 { "reaches" } else { "reach" };
+    match (seeds, others) {
+        _ if compilers > 0 => format!(
+            "Not built from the seed alone: it rests on {} that nobody can read. {} {verb} the image.",
+            count(compilers, "starting compiler"),
+            count(others, "other unreadable file")
+        ),
+        (0, 0) => "Built from text alone.".to_owned(),
+        (0, _) => {
+            format!("Not built from cairn's seed: {} {verb} the image.", count(others, "unreadable file"))
+        }
+        (_, 0) => "Built from the 167-byte seed; no other unreadable file reaches the image.".to_owned(),
+        (..) => {
+            format!(
+                "Built from the 167-byte seed. {} {verb} the image, too.",
+                count(others, "unreadable file")
+            )
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_seed_is_called_the_seed() {
+        let opaque = |digest: &str| Opaque {
+            place: "packages/a/b/c".to_owned(),
+            bytes: Some(167),
+            digest: Digest::from_hex(digest).ok(),
+            what: String::new(),
+            compiler: false,
+        };
+        let (seed, other) = (|| opaque(SEED), || opaque(&SEED.replace('f', "e")));
+        assert_eq!(sum(&[]), "Built from text alone.");
+        assert_eq!(
+            sum(&[seed()]),
+            "Built from the 167-byte seed; no other unreadable file reaches the image."
+        );
+        assert_eq!(sum(&[other()]), "Not built from cairn's seed: 1 unreadable file reaches the image.");
+        assert_eq!(
+            sum(&[seed(), other(), other()]),
+            "Built from the 167-byte seed. 2 unreadable files reach the image, too."
+        );
+    }
+}
