@@ -1,5 +1,5 @@
 # For GitHub (.github/workflows/) and Forgejo (.forgejo/workflows/): rebuilds what changed, under other
-# conditions, and signs as a machine. docs/ci.md explains the settings, docs/ci/job does the work.
+# conditions, and signs as a machine. docs/ci.md explains the settings, ci/job does the work.
 name: reproduce
 on:
   push:
@@ -17,6 +17,7 @@ concurrency:
 
 env:
   CAIRN_HOME: ${{ vars.CAIRN_HOME || '/var/lib/cairn' }}
+  DEBIAN_MIRROR: ${{ vars.DEBIAN_MIRROR }}
 
 jobs:
   reproduce:
@@ -33,7 +34,7 @@ jobs:
           git fetch --quiet "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$GITHUB_SHA"
           git checkout --quiet FETCH_HEAD
       - name: Get the tools
-        run: docs/ci/tools
+        run: ci/tools
       - name: Get what the last job finished
         if: vars.CAIRN_RUNNER == ''
         uses: actions/cache/restore@v4
@@ -46,7 +47,7 @@ jobs:
           CAIRN_PERSON: ${{ vars.CAIRN_PERSON }}
           CAIRN_SSH_KEY: ${{ secrets.CAIRN_SSH_KEY }}
           CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
-        run: docs/ci/job
+        run: ci/job
       - name: Drop what no package needs
         if: vars.CAIRN_RUNNER == '' && !cancelled()
         run: target/release/cairn gc
@@ -57,18 +58,44 @@ jobs:
           path: ${{ env.CAIRN_HOME }}
           key: cairn-${{ github.run_id }}
 
-  fixes:
-    if: github.event_name == 'schedule'
+  update:
+    if: github.event_name != 'push'
     runs-on: ${{ vars.CAIRN_RUNNER || 'ubuntu-latest' }}
-    container: ${{ !vars.CAIRN_RUNNER && 'debian:trixie' || '' }}
+    timeout-minutes: 355
+    # Debian's indexes come through Debian's apt. Builds need namespaces, and a store outside the container's disk.
+    container:
+      image: ${{ !vars.CAIRN_RUNNER && 'debian:trixie' || '' }}
+      options: --privileged --volume /var/lib/cairn
     steps:
       - name: Get the tree
+        env:
+          TOKEN: ${{ github.token }}
         run: |
           command -v git >/dev/null || { apt-get update && apt-get install -y ca-certificates git; }
+          git config --global --add safe.directory "$PWD"
           git init --quiet --initial-branch=main .
-          git fetch --quiet --depth=1 "https://x-access-token:${{ github.token }}@${GITHUB_SERVER_URL#https://}/$GITHUB_REPOSITORY" "$GITHUB_SHA"
+          git config http.extraHeader "Authorization: Basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
+          git fetch --quiet "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$GITHUB_SHA"
           git checkout --quiet FETCH_HEAD
       - name: Get the tools
-        run: docs/ci/tools
-      - name: Look for published fixes
-        run: docs/ci/job fixes
+        run: ci/tools
+      - name: Get what the last job finished
+        if: vars.CAIRN_RUNNER == ''
+        uses: actions/cache/restore@v4
+        with:
+          path: ${{ env.CAIRN_HOME }}
+          key: update-${{ github.run_id }}
+          restore-keys: update-
+      - name: Build, test and commit published fixes
+        env:
+          CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
+        run: ci/job update
+      - name: Drop what no package or unfinished update needs
+        if: vars.CAIRN_RUNNER == '' && !cancelled()
+        run: target/release/cairn gc --keep-days 2
+      - name: Keep what is finished
+        if: vars.CAIRN_RUNNER == '' && !cancelled()
+        uses: actions/cache/save@v4
+        with:
+          path: ${{ env.CAIRN_HOME }}
+          key: update-${{ github.run_id }}
