@@ -51,6 +51,7 @@ printf '${DEBIAN_MIRROR}\t%s\n' "$site/archive/debian/20200101T000000Z" >mirrors
 check_status "lint names a source that would be lost" 1 'bad_1.2.3.orig.tar.gz has no second place' "$cairn" lint bad
 check "update --mirrors dates all sources" "$cairn" update --mirrors
 check_equal "lint accepts those dates" 0 "$("$cairn" lint 2>&1 | grep -c second-place)"
+check_status "doctor passes without Debian's apt, as on a hosted runner" 0 'places in mirrors.tsv' env PATH=/nowhere "$cairn" doctor
 check "the tree builds" "$cairn" build --update
 git init --quiet && git add . && git commit --quiet -m start && git clone --quiet --bare . "$work/origin"
 

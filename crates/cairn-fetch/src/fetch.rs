@@ -147,6 +147,11 @@ impl Fetcher {
         }
     }
 
+    /// Whether a source can be looked for anywhere but in a Debian mirror.
+    pub fn has_place_besides_debian(&self, location: &str, checksum: &Digest) -> bool {
+        self.places(location, &[], checksum).iter().any(|place| !matches!(place, Place::Debian(_)))
+    }
+
     fn announce_snapshots(&self) {
         let Some(report) = &self.report else { return };
         let advice = match debian::state(self.debian_mirror.as_deref(), false).ok {

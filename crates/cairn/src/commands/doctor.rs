@@ -4,12 +4,12 @@ use crate::args::Global;
 use crate::error::{Failure, Result, doing};
 use crate::output::Output;
 use crate::project::{self, Project};
-use crate::sources;
+use crate::{session, sources};
 use cairn_build::drivers::Foreign;
 use cairn_core::json::Value;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::store::TempDir;
-use cairn_fetch::fetch::{Mirrors, client, debian, has_client};
+use cairn_fetch::fetch::{client, debian, has_client};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
 use std::path::Path;
@@ -60,12 +60,10 @@ fn sources(global: &Global) -> Vec<Check> {
         Ok(settings) => settings,
         Err(failure) => return vec![Check { name, found: failure.line(), ok: false, fix: None }],
     };
-    // Outside a tree there is nothing to download yet.
-    let fallback = Project::find(global).ok().is_none_or(|project| {
-        sources::fetcher(&project)
-            .is_ok_and(|fetcher| !fetcher.folders.is_empty() || fetcher.mirrors != Mirrors::default())
-    });
-    let state = debian::state(settings.get(DEBIAN_MIRROR).map(String::as_str), fallback);
+    let state = debian::state(
+        settings.get(DEBIAN_MIRROR).map(String::as_str),
+        manages_without_apt(global).unwrap_or(true),
+    );
     let mut checks = vec![Check { name, found: state.found, ok: state.ok, fix: state.fix }];
     for (registry, name) in [
         (Registry::Crates, "sources of Rust crates"),
@@ -85,6 +83,13 @@ fn sources(global: &Global) -> Vec<Check> {
         checks.push(Check { name, found, ok: true, fix });
     }
     checks
+}
+
+/// Whether each of the tree's sources from Debian has some other place.
+fn manages_without_apt(global: &Global) -> Result<bool> {
+    let (tree, fetcher) = (session::read_tree(global)?, sources::fetcher(&Project::find(global)?)?);
+    let mut sources = tree.packages.values().flat_map(|package| &package.needs.sources);
+    Ok(sources.all(|(checksum, source)| fetcher.has_place_besides_debian(&source.url.to_string(), checksum)))
 }
 
 /// The store, and a folder in it: what its disk cannot do, no build can.
