@@ -1,0 +1,1 @@
+"""Turns syntax trees into the typed trees of jc.ir."""
