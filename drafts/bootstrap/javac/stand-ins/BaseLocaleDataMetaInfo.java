@@ -1,0 +1,6 @@
+package sun.util.locale.provider;
+
+/** English is the only locale. */
+class BaseLocaleDataMetaInfo {
+    static String getSupportedLocaleString(String category) { return " en en-US "; }
+}
