@@ -2,6 +2,7 @@
 # Throwaway people, each with a home, a store and keys of his own, around one tree.
 # Read by the scripts beside it; `here` is the repository.
 set -u
+exec </dev/null # at a terminal, cairn asks before it signs a root
 cairn=${CAIRN:-$here/target/release/cairn}
 work=$(mktemp -d)
 passed=0 failed=0

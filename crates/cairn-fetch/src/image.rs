@@ -1,4 +1,7 @@
-//! The blobs of an image, from a published directory or its address.
+//! The blobs of an image, from a published directory, its address, or a registry.
+
+pub mod evidence;
+pub mod registry;
 
 use crate::fetch::{self, AttemptError, Progress};
 use cairn_core::digest::Digest;
@@ -35,8 +38,11 @@ fn from(
     manifest: &Digest,
     output: &dyn Report,
 ) -> std::result::Result<u64, String> {
-    if !place.contains("://") {
-        let image = layout::import(store, Path::new(place), manifest).map_err(|e| e.to_string())?;
+    let copy =
+        registry::Repository::at(place).map(|repository| repository.copy(store, manifest)).transpose()?;
+    if copy.is_some() || !place.contains("://") {
+        let directory = copy.as_ref().map_or(Path::new(place), |copy| copy.path());
+        let image = layout::import(store, directory, manifest).map_err(|e| e.to_string())?;
         return Ok(image.layers.iter().map(|layer| layer.size).sum());
     }
     let (place, limit) = (place.trim_end_matches('/'), MAX_DOCUMENT as u64);

@@ -11,6 +11,7 @@
 //! reader: see [`visible`].
 
 mod archive;
+pub mod files;
 pub mod history;
 pub mod sources;
 

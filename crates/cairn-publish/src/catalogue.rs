@@ -1,23 +1,39 @@
 //! The catalogue: what there is, who rebuilt it, and how to get it, for people.
 //!
-//! Pages without requests to elsewhere, readable on a phone and without scripts; a script of
-//! a few lines narrows the list while somebody types. What packages say of themselves is text
+//! Pages without requests to elsewhere, readable on a phone and without scripts; two short
+//! scripts add the search and the copy buttons. What packages say of themselves is text
 //! and stays text ([`html::escape`]).
 
+mod check;
 mod front;
 mod html;
 mod package;
 mod picture;
+mod upstream;
 
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::tree::Name;
+use cairn_trust::policy::Policy;
 use cairn_trust::verdict::Verdict;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::contents::File;
 use crate::folder::{Error, Folder};
+
+/// `catalogue.toml` at the top of the tree.
+#[derive(Debug, Default, serde::Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Team {
+    pub name: Option<String>,
+    /// Paragraphs for the front page.
+    pub text: Option<String>,
+    /// Where visitors clone the tree.
+    pub source: Option<String>,
+    /// By package: more words that the search finds it by.
+    pub keywords: BTreeMap<String, String>,
+}
 
 /// What the whole catalogue has in common.
 #[derive(Debug, Default)]
@@ -26,13 +42,30 @@ pub struct Site {
     pub repository: String,
     /// What the list of images was made of, as a commit.
     pub state: String,
-    pub has_signers: bool,
+    pub team: Team,
+    /// Where the directory is served; empty if it is not known.
+    pub url: String,
+    /// The fingerprint of the root in force, and its policy; `None` in a tree without signers.
+    pub root: Option<Digest>,
+    pub policy: Option<Policy>,
+    /// When the snapshot expires.
+    pub valid_until: Option<i64>,
+    pub has_podman_policy: bool,
+    pub has_vex: bool,
 }
 
 impl Site {
+    fn name(&self) -> &str {
+        self.team.name.as_deref().unwrap_or("cairn")
+    }
+
     /// What a page without a verdict says in a tree without signers.
     fn warning(&self) -> &'static str {
-        if self.has_signers { "" } else { "<p class=\"verdict wait\">Nobody has signed these images.</p>\n" }
+        if self.root.is_some() {
+            ""
+        } else {
+            "<p class=\"verdict wait\">Nobody has signed these images.</p>\n"
+        }
     }
 }
 
@@ -59,7 +92,27 @@ pub struct Entry {
     pub sources: Vec<Source>,
     /// How many; [`files`] writes their list.
     pub files: u64,
+    /// The package and the blob of each SBOM.
+    pub sboms: Vec<(String, Digest)>,
+    /// The path of its Containerfile in the folder.
+    pub recipe: Option<String>,
+    /// Every published image of the package.
+    pub versions: Vec<Version>,
 }
+
+/// A row of a package's history.
+#[derive(Debug)]
+pub struct Version {
+    pub image: Digest,
+    pub version: String,
+    pub tags: Vec<String>,
+    /// When a snapshot first listed it.
+    pub released: Option<i64>,
+    pub verdict: Rc<Verdict>,
+}
+
+/// The packages that have a page.
+type Pages<'a> = BTreeMap<&'a Name, &'a Entry>;
 
 /// An archive that it was compiled from.
 #[derive(Debug)]
@@ -78,13 +131,13 @@ pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Erro
             users.entry(need).or_default().push(&entry.name);
         }
     }
-    let names: BTreeSet<&Name> = entries.iter().map(|entry| &entry.name).collect();
-    let known = |name: &Name| names.contains(name);
+    let pages: Pages<'_> = entries.iter().map(|entry| (&entry.name, entry)).collect();
+    folder.put("copy.js", include_bytes!("catalogue/copy.js"))?;
     folder.put("style.css", include_bytes!("catalogue/style.css"))?;
     folder.put("search.js", include_bytes!("catalogue/search.js"))?;
     for entry in entries {
         let used_by = users.get(&entry.name).map_or(&[][..], Vec::as_slice);
-        let page = package::page(site, entry, used_by, &known);
+        let page = package::page(site, entry, used_by, &pages);
         folder.put(&format!("{}/index.html", entry.name), page.as_bytes())?;
     }
     folder.put("index.html", front::page(site, entries).as_bytes())?;

@@ -74,6 +74,15 @@ impl Folder {
         })
     }
 
+    /// Removes a file, if it is there.
+    pub(crate) fn remove(&self, path: &str) -> Result<(), Error> {
+        let path = self.path(path);
+        match fs::remove_file(&path) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+            removed => removed.map_err(at(&path)),
+        }
+    }
+
     /// Makes `link` another name of `file`, both relative to the folder.
     pub(crate) fn link(&self, file: &str, link: &str) -> Result<(), Error> {
         let file = self.path(file);
@@ -165,8 +174,21 @@ fn is_temporary(dir: &str, name: &str) -> bool {
     let Some((stem, pid)) = name.strip_prefix('.').and_then(|name| name.rsplit_once('.')) else {
         return false;
     };
-    let is_ours = ["blobs/", "sources/", "v2/", "extensions/"].iter().any(|top| dir.starts_with(top))
-        || [".json", ".html", "style.css", "search.js", "oci-layout"].iter().any(|end| stem.ends_with(end));
+    let is_ours = ["blobs/", "sources/", "v2/", "extensions/", "trust/", "signatures/", "snapshots/"]
+        .iter()
+        .any(|top| dir.starts_with(top))
+        || [
+            ".json",
+            ".html",
+            "style.css",
+            ".js",
+            "oci-layout",
+            "Containerfile.txt",
+            "evidence.gz",
+            "evidence.sha256",
+        ]
+        .iter()
+        .any(|end| stem.ends_with(end));
     is_ours && pid.parse::<u32>().is_ok()
 }
 

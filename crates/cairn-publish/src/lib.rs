@@ -4,6 +4,8 @@
 //! DIR/
 //!   index.html, GROUP/NAME/    the catalogue, for people
 //!   vex.json, osv/             which known faults are fixed, for scanners
+//!   trust/, signatures/, snapshots/   as in the tree; evidence.gz has them in one file
+//!   policy.json                for podman and skopeo
 //!   blobs/sha256/HEX, HEX.gz   every blob once, and packed for the wire
 //!   sources/HEX                what the images are compiled from
 //!   index.json, oci-layout     all of it as an OCI layout
@@ -27,6 +29,7 @@ pub mod advisories;
 mod blobs;
 pub mod catalogue;
 pub mod contents;
+mod evidence;
 mod folder;
 mod inventory;
 mod metadata;
@@ -34,6 +37,7 @@ pub mod outgoing;
 mod platforms;
 pub mod publish;
 pub mod push;
+pub mod receipt;
 mod referrer;
 mod registry;
 pub mod repository;

@@ -5,7 +5,7 @@ use crate::advisories::Component;
 use crate::blobs::Stored;
 use crate::catalogue::{Entry, Source};
 use crate::contents::Contents;
-use crate::folder::{Folder, source_path};
+use crate::folder::{Folder, blob_path, source_path};
 use crate::referrer::Referrer;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
@@ -30,6 +30,11 @@ pub struct Metadata {
 
 pub fn path(name: &Name, image: &Digest) -> String {
     format!("{name}/images/{}.json", image.hex())
+}
+
+/// The Containerfile of an image, under a name that browsers show as text.
+pub fn recipe_path(name: &Name, image: &Digest) -> String {
+    format!("{name}/images/{}.Containerfile.txt", image.hex())
 }
 
 impl Metadata {
@@ -135,6 +140,21 @@ impl Metadata {
             fixes: self.components().into_iter().flat_map(|component| component.patches).collect(),
             sources: self.sources.iter().map(source).collect(),
             files: self.files.unsigned_abs(),
+            sboms: self
+                .sboms
+                .iter()
+                .map(|text| {
+                    (
+                        Component::read(text)
+                            .map(|first| first.name)
+                            .unwrap_or_else(|| name.base().to_owned()),
+                        Digest::of(text.as_bytes()),
+                    )
+                })
+                .filter(|(_, hash)| folder.path(&blob_path(hash)).exists())
+                .collect(),
+            recipe: Some(recipe_path(name, &stored.image.manifest)).filter(|path| folder.path(path).exists()),
+            versions: Vec::new(),
         }
     }
 
@@ -161,6 +181,6 @@ impl Metadata {
     }
 }
 
-fn label(stored: &Stored, name: &str) -> String {
+pub fn label(stored: &Stored, name: &str) -> String {
     stored.image.config.labels.get(&format!("org.opencontainers.image.{name}")).cloned().unwrap_or_default()
 }

@@ -53,19 +53,6 @@ pub fn index(mut entries: Vec<Value>) -> Value {
     ])
 }
 
-/// The `index.json` of a layout that holds nothing but `document`, an index, as `latest`.
-pub fn layout(document: &[u8]) -> Value {
-    let name = Value::object([("org.opencontainers.image.ref.name", "latest".into())]);
-    let size = i64::try_from(document.len()).expect("documents are short");
-    let entry = Value::object([
-        ("mediaType", INDEX_TYPE.into()),
-        ("digest", Digest::of(document).to_string().into()),
-        ("size", Value::Number(size)),
-        ("annotations", name),
-    ]);
-    index(vec![entry])
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,10 +1,12 @@
 //! Publishing adds and repairs. Every image in the folder is judged again, whoever put it there.
 
+mod site;
 mod state;
 
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
-use crate::catalogue::{self, Entry, Site};
+use crate::catalogue::{self, Entry, Site, Version};
+use crate::evidence;
 use crate::folder::{Error, Folder};
 use crate::inventory::{self, Holdings};
 use crate::metadata::{self, Metadata};
@@ -16,12 +18,14 @@ use cairn_core::failure::{Failure, doing};
 use cairn_core::json::Value;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
+use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
 use cairn_trust::gate::Gate;
+use cairn_trust::subject::PLATFORM;
+use cairn_trust::{collect, history};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
-use std::process::Command;
 
 /// What to publish, and from where.
 pub struct Request<'a> {
@@ -45,6 +49,10 @@ pub struct Request<'a> {
 /// What the folder holds afterwards.
 #[derive(Default)]
 pub struct Summary {
+    /// The name that images are pulled under; empty if nobody has said it.
+    pub repository: String,
+    /// Whether `latest` is the trusted image of every package that has one.
+    pub is_complete: bool,
     pub images: usize,
     /// Their compressed bytes.
     pub packed: u64,
@@ -60,12 +68,27 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     let folder = Folder::open(dir).map_err(failed())?;
     let mut state = State::read(&folder);
     state.advance(request.gate)?;
-    state.repository = request.repository.clone().or(state.repository);
-    let (commit, day) = commit(request.root).unwrap_or((String::new(), "1970-01-01T00:00:00Z".to_owned()));
+    let judge = request.gate.judge().ok();
+    state.repository =
+        request.repository.clone().or(state.repository).or_else(|| Repository::signed(&judge?.trust.policy));
+    let prepare = |judge| {
+        evidence::Update::prepare(
+            &folder,
+            collect::bundle(request.gate, request.tree)?,
+            judge,
+            &state.place(),
+            request.report,
+        )
+    };
+    let evidence = judge.map(prepare).transpose()?;
+    let mut site = site::describe(request, state.repository.as_ref())?;
+    site.has_podman_policy = evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
     let run = Run {
         request,
         folder: &folder,
-        site: Site { repository: state.place(), state: commit, has_signers: request.gate.judge().is_ok() },
+        site,
+        evidence,
+        versions: Vec::new(),
         blobs: Blobs {
             folder: &folder,
             store: request.store,
@@ -75,9 +98,9 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
         index: Vec::new(),
         entries: Vec::new(),
         scanned: Vec::new(),
-        summary: Summary::default(),
+        summary: Summary { repository: state.place(), ..Summary::default() },
     };
-    run.all(&state, &day).map_err(failed())
+    run.all(&state, &site::commit_time(request.root)).map_err(failed())
 }
 
 /// One run, and what it collects for the files that list everything.
@@ -85,6 +108,9 @@ struct Run<'a> {
     request: &'a Request<'a>,
     folder: &'a Folder,
     site: Site,
+    evidence: Option<evidence::Update>,
+    /// Of the package that is being written.
+    versions: Vec<Version>,
     blobs: Blobs<'a>,
     index: Vec<Value>,
     entries: Vec<Entry>,
@@ -124,7 +150,15 @@ impl Run<'_> {
             self.package(name, holdings, new)?;
         }
         folder.sync()?;
+        // The evidence names images, so it follows them.
+        self.evidence.iter().try_for_each(|evidence| evidence.write(folder))?;
+        let mut trusted =
+            request.gate.recorded().iter().filter(|(name, _)| request.gate.verdict(name).is_trusted());
+        self.summary.is_complete = trusted.all(|(name, image)| {
+            inventory.get(name).is_some_and(|held| held.tags.get("latest") == Some(image))
+        });
         advisories::write(folder, &self.site.repository, day, &self.scanned)?;
+        self.site.has_vex = folder.path("vex.json").exists();
         catalogue::write(folder, &self.site, &self.entries)?;
         registry::top(folder, self.index)?;
         folder.sync()?;
@@ -141,7 +175,7 @@ impl Run<'_> {
         let keeps = verdict.status().keeps_votes();
         let votes: &[Vec<u8>] = if keeps { &verdict.votes } else { &[] };
         for path in &holdings.paths {
-            if registry::votes(self.folder, path, image, votes)? && !keeps && self.site.has_signers {
+            if registry::votes(self.folder, path, image, votes)? && !keeps && self.site.root.is_some() {
                 self.request.report.note(&format!("{path}@{image} loses its votes: {}", verdict.summary()));
             }
         }
@@ -158,6 +192,10 @@ impl Run<'_> {
                 }
                 stored => self.image(name, holdings, &stored?, new)?,
             }
+        }
+        let versions = std::mem::take(&mut self.versions);
+        if let Some(entry) = self.entries.last_mut().filter(|entry| entry.name == *name) {
+            entry.versions = versions;
         }
         holdings
             .paths
@@ -200,6 +238,18 @@ impl Run<'_> {
             holdings.paths.iter().try_for_each(|path| registry::tag(folder, path, tag, stored))?;
             self.index.push(registry::index_entry(name, tag, stored));
         }
+        self.versions.push(Version {
+            image,
+            version: metadata::label(stored, "version"),
+            tags: holdings
+                .tags
+                .iter()
+                .filter(|(_, tagged)| **tagged == image)
+                .map(|(tag, _)| tag.clone())
+                .collect(),
+            released: self.released(name, image),
+            verdict: verdict.clone(),
+        });
         if is_latest {
             folder.put(&format!("{name}/image.json"), document.as_bytes())?;
             self.entries.push(metadata.entry(folder, name, stored, verdict));
@@ -208,6 +258,16 @@ impl Run<'_> {
         self.summary.images += 1;
         self.summary.packed += stored.packed;
         Ok(())
+    }
+
+    /// When the first complete snapshot with this image was made.
+    fn released(&self, name: &Name, image: Digest) -> Option<i64> {
+        let mut snapshots = self.request.gate.judge().ok()?.history().ok()?.snapshots();
+        snapshots
+            .find(|snapshot| {
+                history::listed(snapshot, name, PLATFORM).is_some_and(|entry| entry.image == image)
+            })
+            .map(|snapshot| snapshot.created)
     }
 
     /// What the folder knows of an image, brought up to date from its layers and the tree.
@@ -234,20 +294,13 @@ impl Run<'_> {
             && (new.is_some() || metadata.definition == Some(subject.definition))
         {
             let opaque = request.opaque.get(name).cloned().unwrap_or_default();
-            metadata.describe(&request.tree.packages[name], subject.definition, opaque);
+            let package = &request.tree.packages[name];
+            metadata.describe(package, subject.definition, opaque);
+            self.folder.put(&metadata::recipe_path(name, &image), redact(&package.recipe.text).as_bytes())?;
         }
         if let Some(new) = new.filter(|_| metadata.engine.is_empty()) {
             metadata.engine.clone_from(&new.record.engine);
         }
         Ok(metadata)
     }
-}
-
-/// The tree's commit and its time in UTC; `None` if it is not a clone or git is missing.
-fn commit(root: &Path) -> Option<(String, String)> {
-    let mut git = Command::new("git");
-    git.arg("-C").arg(root).args(["log", "-1", "--abbrev=12", "--date=format-local:%Y-%m-%dT%H:%M:%SZ"]);
-    let said = git.args(["--format=%h %cd"]).env("TZ", "UTC").output().ok()?;
-    let said = String::from_utf8(said.stdout).ok()?;
-    said.trim().split_once(' ').map(|(commit, time)| (commit.to_owned(), time.to_owned()))
 }

@@ -2,20 +2,23 @@
 //! only the layers that the registry lacks. A tag that has an image for another platform gets an index of both.
 
 use crate::outgoing::Outgoing;
-use crate::platforms;
 use crate::repository::Repository;
+use crate::{evidence, platforms, registry};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::image::{MANIFEST_TYPE, MAX_DOCUMENT};
+use cairn_core::image::{INDEX_TYPE, MANIFEST_TYPE, MAX_DOCUMENT};
 use cairn_core::json::Value;
 use cairn_core::layout;
-use cairn_core::store::Store;
+use cairn_core::store::{Store, TempDir};
+use cairn_trust::bundle::Bundle;
 use std::path::Path;
 use std::process::Command;
 use std::{fs, io};
 
 /// How skopeo says that a tag or a repository does not exist.
 const ABSENT: [&str; 4] = ["manifest unknown", "name unknown", "not found", "statuscode: 404"];
+
+const EVIDENCE: &str = "cairn-evidence:latest";
 
 impl Repository {
     /// Pushes an image as `repository:tag`, where `repository` is a full name in this registry.
@@ -56,16 +59,37 @@ impl Repository {
 
     /// Makes `to` an index of images that the registry has.
     fn list(&self, store: &Store, entries: Vec<Value>, to: &str) -> Result<()> {
-        let failed = || doing::<io::Error>(format!("push {to}"));
-        let tmp = store.tmp_dir().map_err(doing("make a folder"))?;
         let document = platforms::index(entries).compact();
-        let blobs = tmp.path().join("blobs/sha256");
-        fs::create_dir_all(&blobs).map_err(failed())?;
-        let put = |path: &Path, text: &str| fs::write(path, text).map_err(failed());
-        put(&blobs.join(Digest::of(document.as_bytes()).hex()), &document)?;
-        put(&tmp.path().join("oci-layout"), r#"{"imageLayoutVersion":"1.0.0"}"#)?;
-        put(&tmp.path().join("index.json"), &platforms::layout(document.as_bytes()).compact())?;
-        self.take(&["--multi-arch=index-only"], tmp.path(), "latest", to)
+        let layout =
+            small_layout(store, INDEX_TYPE, document.as_bytes(), &[]).map_err(doing(format!("push {to}")))?;
+        self.take(&["--multi-arch=index-only"], layout.path(), "latest", to)
+    }
+
+    /// Whether an earlier push left evidence in the registry.
+    pub fn has_evidence(&self) -> bool {
+        let at = format!("docker://{}/{EVIDENCE}", self.place);
+        matches!(self.skopeo(Path::new("."), "--tls-verify=false", &["inspect", "--raw"], &[&at]), Ok(Ok(_)))
+    }
+
+    /// Pushes the roots, signatures and snapshots as one artifact, by which cairn checks the images there.
+    pub fn push_evidence(&self, store: &Store, bundle: &Bundle) -> Result<()> {
+        let (to, config, layer) =
+            (format!("{}/{EVIDENCE}", self.place), b"{}", evidence::compress(&bundle.to_bytes()));
+        let manifest = Value::object([
+            ("schemaVersion", Value::from(2)),
+            ("mediaType", MANIFEST_TYPE.into()),
+            ("config", Value::object(descriptor("application/vnd.cairn.evidence.config.v1+json", config))),
+            (
+                "layers",
+                Value::Array(vec![Value::object(descriptor(
+                    "application/vnd.cairn.evidence.v1+gzip",
+                    &layer,
+                ))]),
+            ),
+        ]);
+        let layout = small_layout(store, MANIFEST_TYPE, manifest.compact().as_bytes(), &[config, &layer])
+            .map_err(doing(format!("push {to}")))?;
+        self.take(&[], layout.path(), "latest", &to)
     }
 
     /// Copies what is called `name` in the layout at `from`.
@@ -114,6 +138,29 @@ impl Repository {
         let failed = || String::from_utf8_lossy(&ended.stderr).into_owned();
         Ok(if ended.status.success() { Ok(ended.stdout) } else { Err(failed()) })
     }
+}
+
+fn descriptor(media_type: &str, bytes: &[u8]) -> Vec<(&'static str, Value)> {
+    vec![
+        ("mediaType", media_type.into()),
+        ("digest", Digest::of(bytes).to_string().into()),
+        ("size", registry::length(bytes.len()).into()),
+    ]
+}
+
+/// An OCI layout with these blobs, and `document` as `latest`.
+fn small_layout(store: &Store, media_type: &str, document: &[u8], blobs: &[&[u8]]) -> io::Result<TempDir> {
+    let layout = store.tmp_dir().map_err(io::Error::other)?;
+    let directory = layout.path().join("blobs/sha256");
+    fs::create_dir_all(&directory)?;
+    for blob in blobs.iter().chain([&document]) {
+        fs::write(directory.join(Digest::of(blob).hex()), blob)?;
+    }
+    let mut entry = descriptor(media_type, document);
+    entry.push(("annotations", Value::object([("org.opencontainers.image.ref.name", "latest".into())])));
+    fs::write(layout.path().join("index.json"), platforms::index(vec![Value::object(entry)]).compact())?;
+    fs::write(layout.path().join("oci-layout"), r#"{"imageLayoutVersion":"1.0.0"}"#)?;
+    Ok(layout)
 }
 
 fn is_absent(said: &str) -> bool {

@@ -55,6 +55,7 @@ pub(crate) fn publish(
         ])
         .compact();
         let digest = put(manifest.as_bytes())?;
+        folder.sync()?;
         registry::manifest(folder, repository, &digest.to_string(), manifest.as_bytes())?;
         // Clients ask for the referrers of each referrer, and take a 404 for a missing API.
         registry::index(folder, &format!("v2/{repository}/referrers/{digest}"), Vec::new())?;

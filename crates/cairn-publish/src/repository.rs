@@ -1,6 +1,8 @@
 //! `HOST/PATH`: where images are pulled from, or pushed to.
 
 use cairn_core::failure::{Failure, Result};
+use cairn_trust::policy::Policy;
+use cairn_trust::reference;
 
 /// A registry, and a path in it.
 #[derive(Debug, Clone)]
@@ -27,6 +29,24 @@ impl Repository {
                 .hint("write it as registry.example.org/team"));
         }
         Ok(Repository { place: place.to_owned(), https: scheme != "http" })
+    }
+
+    /// The name that a policy signs, where publishing under it moves nothing: earlier releases put images at the
+    /// top of the registry unless they were told otherwise.
+    pub fn signed(policy: &Policy) -> Option<Repository> {
+        let is_chosen = policy.has_sets() && policy.repository != cairn_sign::ceremony::DEFAULT_REPOSITORY;
+        Repository::parse(&policy.repository).ok().filter(|signed| is_chosen || signed.prefix().is_empty())
+    }
+
+    /// What [`Repository::parse`] reads back.
+    pub fn text(&self) -> String {
+        if self.https { self.place.clone() } else { format!("http://{}", self.place) }
+    }
+
+    /// The URL of the published directory, which is the top of the host.
+    pub fn site(&self) -> String {
+        let host = self.place.split('/').next().unwrap_or_default();
+        if self.https { reference::url(host) } else { format!("http://{host}") }
     }
 
     /// The path on its host with a last slash, or nothing.

@@ -34,6 +34,9 @@ fn entry(text: &str, needs: &[&str]) -> Entry {
             here: true,
         }],
         files: 1,
+        sboms: Vec::new(),
+        recipe: None,
+        versions: Vec::new(),
     }
 }
 
@@ -68,9 +71,9 @@ fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
             "{}: a package wrote a tag",
             page.display()
         );
-        for link in
-            quoted(&text, "href=\"").chain(quoted(&text, "src=\"")).filter(|link| !link.starts_with("data:"))
-        {
+        for link in quoted(&text, "href=\"").chain(quoted(&text, "src=\"")).filter(|link| {
+            !link.starts_with("data:") && !link.starts_with('#') && *link != "https://example.org/"
+        }) {
             assert!(!link.contains("://") && !link.starts_with('/'), "{}: {link}", page.display());
             let mut target = page.parent().expect("a folder").join(link);
             if target.is_dir() {
@@ -98,4 +101,17 @@ fn nothing_is_written_again_when_nothing_changed() {
     let before = times();
     catalogue::write(&folder, &Site::default(), &entries).expect("written again");
     assert_eq!(before, times());
+}
+
+#[test]
+fn the_front_page_knows_common_names_and_admits_the_starting_compiler() {
+    let dir = tempfile::tempdir().expect("a temporary folder");
+    let rust = Entry { opaque: vec!["bootstrap/rust-debian: rustc".to_owned()], ..entry("pallet/rust", &[]) };
+    let entries = [entry("pallet/go", &[]), entry("pallet/node", &[]), rust];
+    catalogue::write(&Folder::open(dir.path()).expect("a folder"), &Site::default(), &entries)
+        .expect("written");
+    let page = fs::read_to_string(dir.path().join("index.html")).expect("a page");
+    let found = |word: &str| quoted(&page, "data-find=\"").position(|words| words.contains(word));
+    assert_eq!([found("golang"), found("nodejs")], [Some(0), Some(1)]);
+    assert!(page.contains("starting compiler"));
 }

@@ -54,7 +54,6 @@ struct Version {
 
 /// What is exported, and where to.
 pub struct Export<'a> {
-    root: &'a Path,
     trust: &'a Trust,
     judge: &'a Judge,
     now: i64,
@@ -71,41 +70,10 @@ pub struct Export<'a> {
 
 /// Writes the files of all clients into `dir`.
 pub fn run(gate: &Gate, dir: &Path, mirrors: &[String], output: &dyn Report) -> Result<()> {
-    let judge = gate.judge()?;
+    gate.judge()?;
     fs::create_dir_all(dir).map_err(doing(format!("make {}", dir.display())))?;
     let dir = dir.canonicalize().map_err(doing(format!("open {}", dir.display())))?;
-    let mut subjects = Vec::new();
-    for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
-        subjects.push((subject, gate.verdict(&subject.name)));
-    }
-    let refused: Vec<_> = subjects.iter().filter(|(_, verdict)| !verdict.is_trusted()).collect();
-    for (subject, verdict) in refused.iter().take(MAX_NOTES) {
-        output.note(&format!("{}: nobody will accept it: {}", subject.name, verdict.summary()));
-    }
-    if refused.len() > MAX_NOTES {
-        output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
-    }
-    let mut versions = Vec::new();
-    for (name, version, image) in gate.known_images()? {
-        let verdict = gate.verdict_on(&name, image);
-        if verdict.status().is_rejected() {
-            output.note(&format!("{name}@{image}: rejected as {}", verdict.status().name()));
-        }
-        versions.push(Version { name, tag: layout::tag(&version), image, verdict });
-    }
-    let trust = &judge.trust;
-    let export = Export {
-        root: &judge.tree,
-        trust,
-        judge,
-        now: judge.now,
-        gate,
-        versions,
-        subjects,
-        dir,
-        mirrors,
-        output,
-    };
+    let export = Export::new(gate, dir, mirrors, output)?;
     stale::remove(&export.dir)?;
     let signatures = containers::write(&export)?;
     ssh::write(&export)?;
@@ -118,11 +86,52 @@ pub fn run(gate: &Gate, dir: &Path, mirrors: &[String], output: &dyn Report) -> 
     Ok(())
 }
 
-impl Export<'_> {
+/// The text of `policy-with-keys.json`; `None` if podman could accept no image by it.
+pub fn podman_policy(gate: &Gate, mirrors: &[String]) -> Result<Option<String>> {
+    let export = Export::new(gate, PathBuf::new(), mirrors, &|_: &str| {})?;
+    Ok(Some(containers::self_contained(&export)?).filter(|policy| policy.contains("\"signedBy\"")))
+}
+
+impl<'a> Export<'a> {
+    fn new(
+        gate: &'a Gate,
+        dir: PathBuf,
+        mirrors: &'a [String],
+        output: &'a dyn Report,
+    ) -> Result<Export<'a>> {
+        let judge = gate.judge()?;
+        gate.judge_all();
+        let mut subjects = Vec::new();
+        for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
+            subjects.push((subject, gate.verdict(&subject.name)));
+        }
+        let refused: Vec<_> = subjects.iter().filter(|(_, verdict)| !verdict.is_trusted()).collect();
+        for (subject, verdict) in refused.iter().take(MAX_NOTES) {
+            output.note(&format!("{}: nobody will accept it: {}", subject.name, verdict.summary()));
+        }
+        if refused.len() > MAX_NOTES {
+            output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
+        }
+        let mut versions = Vec::new();
+        for (name, version, image) in gate.known_images()? {
+            let verdict = gate.verdict_on(&name, image);
+            if verdict.status().is_rejected() {
+                output.note(&format!("{name}@{image}: rejected as {}", verdict.status().name()));
+            }
+            versions.push(Version { name, tag: layout::tag(&version), image, verdict });
+        }
+        let trust = &judge.trust;
+        Ok(Export { trust, judge, now: judge.now, gate, versions, subjects, dir, mirrors, output })
+    }
+
     /// All OpenPGP keys of these people: keyrings are plain concatenations.
     fn keyring(&self, people: &[&Person]) -> Result<Vec<u8>> {
+        self.certificates(people.iter().flat_map(|p| openpgp(p).map(move |key| (*p, key))))
+    }
+
+    fn certificates<'k>(&self, keys: impl Iterator<Item = (&'k Person, &'k Key)>) -> Result<Vec<u8>> {
         let mut ring = Vec::new();
-        for (person, key) in people.iter().flat_map(|p| openpgp(p).map(move |key| (*p, key))) {
+        for (person, key) in keys {
             let certificate = cairn_trust::envelope::dearmor(self.trust.key_file(person, key));
             ring.extend(certificate.map_err(doing(format!("read the key {}", key.fingerprint)))?);
         }

@@ -1,119 +1,210 @@
 //! Adding a person's public key to `trust/keys`.
 
+pub mod lifetime;
+
+use crate::gpg;
+use crate::signer::{Signer, short, ssh_fingerprint};
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
-use cairn_trust::date;
-use cairn_trust::people::Person;
+use cairn_trust::date::{self, DAY};
+use cairn_trust::envelope::{EnvelopeError, Keyring};
+use cairn_trust::folder::{Evidence, TrustFiles};
+use cairn_trust::people::{People, Person};
+use cairn_trust::policy::Algorithms;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-/// A key, and its owner if that person is new. Exactly one of `gpg` and `ssh` must be given.
-pub struct NewKey {
+/// How long a key counts unless a day is given, in seconds.
+const LIFETIME: i64 = 2 * 365 * DAY;
+
+/// Who a key is added for. All but `person` matter only if that person is new.
+pub struct Owner {
     pub person: String,
-    pub gpg: Option<String>,
-    pub ssh: Option<PathBuf>,
     pub name: Option<String>,
     pub organisation: Option<String>,
     pub roles: Vec<String>,
-    pub not_after: String,
 }
 
-/// Writes `trust/keys/PERSON/`: the key's public half and `person.toml`.
-pub fn add(root: &Path, args: &NewKey, now: i64, output: &dyn Report) -> Result<()> {
-    let folder = root.join("trust/keys").join(&args.person);
-    let toml = folder.join("person.toml");
-    let (kind, file, fingerprint, public) = match (&args.gpg, &args.ssh) {
-        (Some(wanted), None) => {
-            let fingerprint = gpg_fingerprint(wanted)?;
-            let public =
-                output_of(Command::new("gpg").args(["--batch", "--armor", "--export", &fingerprint]))?;
-            ("openpgp", format!("{}.asc", &fingerprint[fingerprint.len() - 16..]), fingerprint, public)
-        }
-        (None, Some(path)) => {
-            let public = std::fs::read(path).map_err(doing(format!("read {}", path.display())))?;
-            let listed = output_of(Command::new("ssh-keygen").args(["-l", "-E", "sha256", "-f"]).arg(path))?;
-            let listed = String::from_utf8_lossy(&listed).into_owned();
-            let fingerprint = listed.split(' ').nth(1).unwrap_or_default().to_owned();
-            let plain: String = fingerprint.chars().filter(char::is_ascii_alphanumeric).collect();
-            let end = plain[plain.len().saturating_sub(16)..].to_lowercase();
-            ("ssh", format!("{end}.pub"), fingerprint, public)
-        }
-        _ => return Err(Failure::usage("give one key: --gpg FINGERPRINT or --ssh FILE.pub")),
-    };
-    let key = format!(
-        "\n[[key]]\nkind = \"{kind}\"\nfile = \"{file}\"\nfingerprint = \"{fingerprint}\"\n\
-         not-before = \"{}\"\nnot-after = \"{}\"\n",
-        date::show(now),
-        args.not_after
-    );
-    let text = match std::fs::read_to_string(&toml) {
-        Ok(old) => old + &key,
-        Err(e) if e.kind() != std::io::ErrorKind::NotFound => {
-            return Err(doing(format!("read {}", toml.display()))(e));
-        }
-        Err(_) => format!(
-            "name = \"{}\"\norganisation = \"{}\"\nroles = [{}]\n{key}",
-            args.name.as_deref().unwrap_or(&args.person).replace('\\', "\\\\").replace('"', "\\\""),
-            args.organisation.as_deref().unwrap_or("none"),
-            args.roles.iter().map(|r| format!("\"{r}\"")).collect::<Vec<_>>().join(", ")
-        ),
-    };
-    // What could not be loaded again is not written.
-    let person = Person::parse(&args.person, &text)
-        .map_err(|e| Failure::usage("this would not be a valid person.toml").because(&e))?;
-    write_whole(&folder.join(&file), &public)?;
-    write_whole(&toml, text.as_bytes())?;
-    let keys =
-        if person.keys.len() == 1 { "1 key".to_owned() } else { format!("{} keys", person.keys.len()) };
-    output.note(&format!(
-        "{}: {keys}; now cairn policy propose --threshold K, then enough roots: cairn policy sign",
-        toml.display()
-    ));
-    Ok(())
+/// A key that is meant for signing.
+pub struct NewKey {
+    pub fingerprint: String,
+    source: Source,
 }
 
-/// The primary key's fingerprint, lower case.
-fn gpg_fingerprint(wanted: &str) -> Result<String> {
-    let listing = output_of(Command::new("gpg").args(["--batch", "--with-colons", "--fingerprint", wanted]))?;
-    let listing = String::from_utf8_lossy(&listing).into_owned();
-    let mut fingerprints =
-        listing.lines().skip_while(|l| !l.starts_with("pub:")).filter(|l| l.starts_with("fpr:"));
-    let fingerprint = fingerprints.next().and_then(|l| l.split(':').nth(9)).map(str::to_lowercase);
-    let keys = listing.lines().filter(|l| l.starts_with("pub:")).count();
-    match (keys, fingerprint) {
-        (1, Some(fingerprint)) if fingerprint.len() >= 40 => Ok(fingerprint),
-        (n, _) => Err(Failure::usage(format!("{wanted} names {n} keys in gpg's keyring, not one"))
-            .hint("gpg --list-keys --with-fingerprint")),
+enum Source {
+    Gpg(gpg::Key),
+    Ssh(PathBuf),
+}
+
+impl NewKey {
+    /// Exactly one of the two must be given.
+    pub fn named(gpg: Option<&str>, ssh: Option<&Path>) -> Result<NewKey> {
+        match (gpg, ssh) {
+            (Some(wanted), None) => {
+                let key = gpg::signing_key(wanted)?;
+                Ok(NewKey { fingerprint: key.fingerprint.clone(), source: Source::Gpg(key) })
+            }
+            (None, Some(path)) => {
+                Ok(NewKey { fingerprint: ssh_fingerprint(path)?, source: Source::Ssh(path.to_owned()) })
+            }
+            _ => Err(Failure::usage("give one key: --gpg FINGERPRINT or --ssh FILE.pub")),
+        }
+    }
+
+    /// The only secret key that gpg has, or else the usual SSH key.
+    pub fn own() -> Result<NewKey> {
+        let mut keys = gpg::list(None).unwrap_or_default();
+        keys.retain(|key| key.has_secret);
+        if keys.iter().any(|key| key.signs) {
+            keys.retain(|key| key.signs);
+        }
+        keys.dedup_by_key(|key| key.primary.clone());
+        let in_home =
+            |file: &str| Some(std::env::home_dir()?.join(".ssh").join(file)).filter(|path| path.exists());
+        match (&keys[..], in_home("id_ed25519.pub").or_else(|| in_home("id_ed25519_sk.pub"))) {
+            ([one], _) => NewKey::named(Some(&one.primary), None),
+            ([], Some(ssh)) => NewKey::named(None, Some(&ssh)),
+            ([], None) => Err(Failure::usage("you have no key to sign with")
+                .hint("gpg --quick-generate-key 'Your Name <you@example.org>' ed25519 sign")),
+            (keys, _) => {
+                let failure = Failure::usage("gpg has several secret keys: choose one");
+                Err(keys.iter().fold(failure, |failure, key| {
+                    failure.hint(format!("--gpg {}", key.primary.to_uppercase()))
+                }))
+            }
+        }
+    }
+
+    /// Its `[[key]]` table.
+    fn table(&self, not_after: Option<&str>, now: i64, output: &dyn Report) -> String {
+        let (kind, ending, gpg) = match &self.source {
+            Source::Gpg(key) => ("openpgp", "asc", Some(key)),
+            Source::Ssh(_) => ("ssh", "pub", None),
+        };
+        let wanted = not_after.map_or_else(|| date::show(now + LIFETIME), str::to_owned);
+        let not_after = last_day(wanted, gpg, output);
+        let remark = gpg
+            .filter(|key| !key.is_primary())
+            .map(|key| format!("# A signing subkey of {}.\n", key.primary));
+        format!(
+            "\n[[key]]\n{}kind = \"{kind}\"\nfile = \"{}.{ending}\"\nfingerprint = \"{}\"\n\
+             not-before = \"{}\"\nnot-after = \"{not_after}\"\n",
+            remark.unwrap_or_default(),
+            short(&self.fingerprint),
+            self.fingerprint,
+            date::show(now),
+        )
+    }
+
+    /// Refuses a key that is listed already, or that belongs to another person's certificate.
+    fn check_unused(&self, files: &TrustFiles, own_file: &str) -> Result<()> {
+        for path in files.0.keys().filter(|path| path.ends_with("/person.toml")) {
+            let text = files.text(path).unwrap_or_default();
+            let is_theirs =
+                matches!(&self.source, Source::Gpg(key) if path != own_file && text.contains(&key.primary));
+            if is_theirs || text.contains(&format!("\"{}\"", self.fingerprint)) {
+                return Err(Failure::usage(format!("trust/{path} has this key already")));
+            }
+        }
+        Ok(())
     }
 }
 
-fn output_of(command: &mut Command) -> Result<Vec<u8>> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let output = command.output().map_err(doing(format!("run {name}")))?;
-    if !output.status.success() || output.stdout.is_empty() {
-        return Err(
-            Failure::failed(format!("{name} failed")).cause(String::from_utf8_lossy(&output.stderr).trim())
-        );
+/// `wanted`, or the day on which gpg stops signing with the key if that is earlier.
+fn last_day(wanted: String, key: Option<&gpg::Key>, output: &dyn Report) -> String {
+    match key.and_then(|key| key.expires).zip(date::parse(&wanted)) {
+        Some((expires, wanted)) if expires < wanted.0 => {
+            output.note(&format!(
+                "In gpg the key expires on {}, so it counts until then.",
+                date::show(expires)
+            ));
+            date::show(expires)
+        }
+        _ => wanted,
     }
-    Ok(output.stdout)
 }
 
-/// The only secret key that gpg has, or else the usual SSH key.
-pub fn own_key() -> Result<(Option<String>, Option<PathBuf>)> {
-    let listed = output_of(Command::new("gpg").args(["--batch", "--with-colons", "--list-secret-keys"]));
-    let listed = String::from_utf8_lossy(&listed.unwrap_or_default()).into_owned();
-    let after_sec = listed.split("\nsec:").flat_map(|key| key.lines().find(|line| line.starts_with("fpr:")));
-    let keys: Vec<&str> = after_sec.filter_map(|line| line.split(':').nth(9)).collect();
-    let ssh = std::env::home_dir().map(|home| home.join(".ssh/id_ed25519.pub")).filter(|path| path.exists());
-    match (&keys[..], ssh) {
-        ([one], _) => Ok((Some((*one).to_owned()), None)),
-        ([], Some(ssh)) => Ok((None, Some(ssh))),
-        ([], None) => Err(Failure::usage("you have no key to sign with")
-            .hint("gpg --quick-generate-key 'Your Name <you@example.org>' ed25519 sign")),
-        (keys, _) => {
-            let failure = Failure::usage("gpg has several secret keys: which one is yours for this?");
-            Err(keys.iter().fold(failure, |failure, key| failure.hint(format!("--gpg {key}"))))
-        }
+/// A key that has been checked and not yet written.
+pub struct Addition<'a> {
+    key: &'a NewKey,
+    /// With this key alone.
+    person: Person,
+    text: String,
+    public: Vec<u8>,
+    algorithms: Algorithms,
+    directory: PathBuf,
+}
+
+impl<'a> Addition<'a> {
+    /// Refuses whatever verifiers could not load. `algorithms` apply if the tree has no policy yet.
+    pub fn check(
+        root: &Path,
+        owner: &Owner,
+        key: &'a NewKey,
+        not_after: Option<&str>,
+        algorithms: Algorithms,
+        now: i64,
+        output: &dyn Report,
+    ) -> Result<Addition<'a>> {
+        let files = TrustFiles::read(&Evidence::tree(root)).map_err(doing("read trust/"))?;
+        let path = format!("keys/{}/person.toml", owner.person);
+        key.check_unused(&files, &path)?;
+        let head = match files.0.contains_key(&path) {
+            true => files.text(&path).map_err(doing("read trust/"))?.to_owned(),
+            false => format!(
+                "name = \"{}\"\norganisation = \"{}\"\nroles = {:?}\n",
+                owner.name.as_deref().unwrap_or(&owner.person).replace('\\', "\\\\").replace('"', "\\\""),
+                owner.organisation.as_deref().unwrap_or("none"),
+                owner.roles,
+            ),
+        };
+        let text = head + &key.table(not_after, now, output);
+        let invalid = |error| Failure::usage("this would not be a valid person.toml").cause(error);
+        let mut person = Person::parse(&owner.person, &text).map_err(invalid)?;
+        person.keys.retain(|listed| listed.fingerprint == key.fingerprint);
+        let public = match &key.source {
+            Source::Gpg(key) => key.certificate(&person.id)?,
+            Source::Ssh(path) => std::fs::read(path).map_err(doing(format!("read {}", path.display())))?,
+        };
+        let algorithms = files.text("policy.toml").ok().and_then(Algorithms::of).unwrap_or(algorithms);
+        let alone = People::new([person.clone()]).map_err(invalid)?;
+        Keyring::load(&alone, &algorithms, |_, _| Ok::<_, EnvelopeError>(public.clone())).map_err(
+            |error| {
+                Failure::usage("no signature by this key would count")
+                    .because(&error)
+                    .hint("use an Ed25519 key, or see [algorithms] in trust/policy.toml")
+            },
+        )?;
+        Ok(Addition {
+            key,
+            directory: root.join("trust/keys").join(&person.id),
+            person,
+            text,
+            public,
+            algorithms,
+        })
+    }
+
+    /// Makes one signature, which is thrown away.
+    pub fn prove(&self) -> Result<()> {
+        let ssh = match &self.key.source {
+            Source::Ssh(path) => Some(path.as_path()),
+            Source::Gpg(_) => None,
+        };
+        let signer =
+            Signer::among(&self.person, self.person.keys.iter(), ssh, &self.directory, &self.algorithms)?;
+        let signed = signer.sign_bytes(b"cairn: testing this key\n");
+        signed.map(drop).map_err(|why| Failure::usage("this key cannot sign here").cause(why.line()))
+    }
+
+    /// Writes the public key and `person.toml`; gives the path of that.
+    pub fn write(&self) -> Result<PathBuf> {
+        let toml = self.directory.join("person.toml");
+        self.person
+            .keys
+            .iter()
+            .try_for_each(|key| write_whole(&self.directory.join(&key.file), &self.public))?;
+        write_whole(&toml, self.text.as_bytes())?;
+        Ok(toml)
     }
 }

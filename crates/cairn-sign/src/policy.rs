@@ -1,29 +1,50 @@
 //! Proposing and signing the root documents that make people and policy trusted.
 
+mod changes;
+
 use crate::signature_file;
 use crate::signer::Signer;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::report::Report;
 use cairn_trust::date::DAY;
 use cairn_trust::envelope::Keyring;
-use cairn_trust::folder::{self, FolderError, TrustFiles, root_folder};
-use cairn_trust::people::{People, Person, Role};
+use cairn_trust::folder::{
+    self, Evidence, FolderError, Found, KnownRoot, TrustFiles, root_file, root_folder,
+};
+use cairn_trust::people::{Key, People, Person, Role};
 use cairn_trust::policy::Policy;
+use cairn_trust::roots::{self, Signers};
 use cairn_trust::statement::{Root, Statement};
+use std::collections::BTreeSet;
+use std::fs;
 use std::path::Path;
 
-/// The files below `trust/` as they are now, found to be a policy that verifiers can use.
-struct Proposal {
-    files: TrustFiles,
-    people: People,
-    policy: Policy,
-    keyring: Keyring,
+/// How long a root document lasts unless somebody says otherwise.
+pub const ROOT_DAYS: u32 = 365;
+
+/// The files below `trust/` as they are now, signed or not, found to be a policy that verifiers can use.
+pub struct Proposal {
+    pub(crate) evidence: Evidence,
+    pub(crate) files: TrustFiles,
+    pub people: People,
+    pub policy: Policy,
+    pub(crate) keyring: Keyring,
+    /// The last root that signatures lead to, from the one that this client remembers or else from the first.
+    pub accepted: Option<Root>,
+    /// The highest version in the tree, whoever signed it.
+    pub newest: Option<Root>,
+    known: Option<KnownRoot>,
+    pub(crate) now: i64,
 }
 
 impl Proposal {
-    fn read(tree: &Path) -> Result<Proposal> {
-        let files = TrustFiles::read(tree).map_err(doing("read trust/"))?;
+    pub fn read(tree: &Path, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
+        let evidence = Evidence::tree(tree);
+        let files = TrustFiles::read(&evidence).map_err(doing("read trust/"))?;
+        Proposal::new(evidence, files, known, now)
+    }
+
+    fn new(evidence: Evidence, files: TrustFiles, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
         let unusable = |e: FolderError| {
             let failure = doing("use trust/")(&e);
             match e {
@@ -34,12 +55,179 @@ impl Proposal {
         let people = files.people().map_err(unusable)?;
         let policy = files.policy(&people).map_err(unusable)?;
         let keyring = files.keyring(&people, &policy).map_err(unusable)?;
-        Ok(Proposal { files, people, policy, keyring })
+        let mut proposal =
+            Proposal { evidence, files, people, policy, keyring, accepted: None, newest: None, known, now };
+        for version in folder::root_versions(&proposal.evidence).map_err(unusable)? {
+            let (root, digest) = folder::read_root(&proposal.evidence, version).map_err(unusable)?;
+            let is_accepted = match (&proposal.accepted, known) {
+                (None, Some(known)) => known == KnownRoot { version, digest },
+                (before, _) => roots::accept(before.as_ref(), &root, &proposal.signers(&root)).is_ok(),
+            };
+            if is_accepted {
+                proposal.accepted = Some(root.clone());
+            }
+            proposal.newest = Some(root);
+        }
+        Ok(proposal)
     }
 
-    /// What nobody needs would have to lie in every clone, too, as it is now.
-    fn without_strangers(&self, last: Option<&Root>) -> Result<()> {
-        let listed = |path: &str| last.is_some_and(|root| root.files.iter().any(|(known, _)| known == path));
+    pub fn person(&self, id: &str) -> Result<&Person> {
+        self.people.get(id).ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")))
+    }
+
+    /// Whether no policy has ever been in force here. Deleting `trust/root` does not make that true.
+    pub fn is_first_ceremony(&self) -> bool {
+        let is_unused =
+            !["signatures", "snapshots"].iter().any(|directory| self.evidence.path(directory).exists());
+        self.known.is_none() && self.accepted.is_none() && is_unused
+    }
+
+    /// The newest root document, if it lists the files as they are and has not expired.
+    pub fn current(&self) -> Option<&Root> {
+        self.newest.as_ref().filter(|root| self.files.check(root).is_ok() && root.expires > self.now)
+    }
+
+    /// Whether the newest root document still lacks signatures.
+    pub fn is_pending(&self) -> bool {
+        self.newest != self.accepted
+    }
+
+    /// Whether a root document differs from the accepted one in more than its version and expiry.
+    pub fn changes_trust(&self, root: &Root) -> bool {
+        self.accepted.as_ref().is_none_or(|before| !root.renews(before))
+    }
+
+    /// The next root document for the files as they are. The threshold defaults to the last one, or to a majority.
+    pub fn draft(&self, threshold: Option<u32>, days: u32) -> Result<Root> {
+        self.refuse_strangers()?;
+        let (unrevoked, live) = (self.roots_after(0), self.roots_after(self.now));
+        let usual = self
+            .accepted
+            .as_ref()
+            .map_or(live.len() as i64 / 2 + 1, |before| before.threshold.min(unrevoked.len() as i64));
+        // Keys that ran out before their renewal must not lower the threshold.
+        let people = if threshold.is_none() && (live.len() as i64) < usual { unrevoked } else { live };
+        let (threshold, most) = (threshold.map_or(usual, i64::from), people.len() as i64);
+        if !(1..=most).contains(&threshold) {
+            return Err(Failure::usage(format!(
+                "the threshold must be between 1 and {most}, the people with the role root"
+            )));
+        }
+        let expires = self.now + i64::from(days) * DAY;
+        Ok(Root { version: self.next_version(), expires, threshold, people, files: self.files.digests() })
+    }
+
+    /// People with the role root, each with the unrevoked keys that end after that time.
+    fn roots_after(&self, time: i64) -> Vec<(String, Vec<String>)> {
+        let keys = |person: &Person| -> Vec<String> {
+            let keys = person.keys.iter().filter(|key| key.revoked.is_none() && key.not_after.0 > time);
+            keys.map(|key| key.fingerprint.clone()).collect()
+        };
+        self.people
+            .with(Role::Root)
+            .map(|person| (person.id.clone(), keys(person)))
+            .filter(|(_, keys)| !keys.is_empty())
+            .collect()
+    }
+
+    /// An unfinished document is replaced. Left in place, it would break the chain that clients follow.
+    fn next_version(&self) -> i64 {
+        let Some(newest) = &self.newest else { return 1 };
+        let follows = self.accepted.as_ref().is_some_and(|before| before.version == newest.version - 1);
+        // A signature that cannot be checked now may have completed it.
+        let is_unfinished = follows && self.signatures(newest).is_some_and(|found| found.bad.is_empty());
+        newest.version.saturating_add(i64::from(!is_unfinished))
+    }
+
+    /// Writes a document from [`Proposal::draft`].
+    pub fn propose(&self, root: &Root) -> Result<()> {
+        let directory = root_folder(root.version);
+        for name in self.evidence.signature_names(&directory).map_err(doing("read trust/root"))? {
+            fs::remove_file(self.evidence.path(&directory).join(name))
+                .map_err(doing("replace the unfinished root"))?;
+        }
+        write_whole(&self.evidence.path(&root_file(root.version)), &Statement::Root(root.clone()).to_bytes())
+    }
+
+    /// Replaces the files below `trust/` and proposes them. Writes nothing unless verifiers could use them.
+    pub fn amend(&self, files: TrustFiles) -> Result<(Proposal, Root)> {
+        let amended = Proposal::new(self.evidence.clone(), files, self.known, self.now)?;
+        let root = amended.draft(None, ROOT_DAYS)?;
+        let trust = self.evidence.path("trust");
+        for path in self.files.0.keys().filter(|path| !amended.files.0.contains_key(*path)) {
+            fs::remove_file(trust.join(path)).map_err(doing(format!("remove trust/{path}")))?;
+        }
+        let mut changed: Vec<_> =
+            amended.files.0.iter().filter(|(path, bytes)| self.files.0.get(*path) != Some(bytes)).collect();
+        // An interrupted run must not leave a retired key without its list.
+        changed.sort_by_key(|(path, _)| path.ends_with("person.toml"));
+        changed.into_iter().try_for_each(|(path, bytes)| write_whole(&trust.join(path), bytes))?;
+        amended.propose(&root)?;
+        Ok((amended, root))
+    }
+
+    /// The newest document, provided that it lists the files that its signer sees.
+    pub fn to_sign(&self) -> Result<&Root> {
+        let missing = || Failure::failed("there is no root document to sign").hint("cairn policy propose");
+        let root = self.newest.as_ref().ok_or_else(missing)?;
+        self.files.check(root).map_err(|e| {
+            Failure::failed("trust/ changed since the root document was proposed")
+                .because(&e)
+                .hint("cairn policy propose")
+        })?;
+        Ok(root)
+    }
+
+    /// Signs with a key that counts for both the accepted root and this one, or else with one for each.
+    pub fn sign(&self, root: &Root, person: &Person, ssh_key: Option<&Path>) -> Result<()> {
+        let lists =
+            |root: &Root, key: &Key| root.people.iter().any(|(_, keys)| keys.contains(&key.fingerprint));
+        let was_listed = |key: &Key| self.accepted.as_ref().is_some_and(|before| lists(before, key));
+        let (directory, algorithms) =
+            (self.evidence.path("trust/keys").join(&person.id), &self.policy.algorithms);
+        let find = |fits: &dyn Fn(&Key) -> bool| {
+            Signer::among(person, person.keys.iter().filter(|key| fits(key)), ssh_key, &directory, algorithms)
+        };
+        let signers = match find(&|key| was_listed(key) && lists(root, key)) {
+            Ok(both) => vec![both],
+            Err(_) => match (find(&was_listed), find(&|key| key.is_valid(self.now) && !was_listed(key))) {
+                (Err(_), Err(why)) => return Err(why),
+                (old, new) => old.into_iter().chain(new).collect(),
+            },
+        };
+        let (folder, statement) = (root_folder(root.version), Statement::Root(root.clone()));
+        signers.iter().try_for_each(|signer| {
+            signature_file::write(
+                signer,
+                (&self.keyring, algorithms),
+                &self.evidence,
+                &folder,
+                &signer.file_name("root"),
+                &statement,
+            )
+        })
+    }
+
+    /// People whose signature would count for the document, and who have not given it.
+    pub fn awaited(&self, root: &Root) -> Vec<String> {
+        let signed = self.signers(root);
+        let listed = self.accepted.iter().chain([root]).flat_map(|rule| &rule.people);
+        let absent = listed.filter(|(_, keys)| !keys.iter().any(|key| signed.contains_key(key)));
+        absent.map(|(person, _)| person.clone()).collect::<BTreeSet<_>>().into_iter().collect()
+    }
+
+    fn signatures(&self, root: &Root) -> Option<Found> {
+        Found::read(&self.evidence, &root_folder(root.version), &self.keyring, &self.policy.algorithms).ok()
+    }
+
+    fn signers(&self, root: &Root) -> Signers {
+        folder::root_signers(&self.signatures(root).unwrap_or_default(), root, &self.keyring)
+    }
+
+    /// A file that nobody needs would have to be in every clone, unchanged.
+    fn refuse_strangers(&self) -> Result<()> {
+        let listed =
+            |path: &str| self.newest.iter().flat_map(|root| &root.files).any(|(known, _)| known == path);
         match self.files.strangers(&self.people).into_iter().find(|path| !listed(path)) {
             Some(path) => {
                 Err(Failure::failed(format!("trust/{path} is neither the policy nor named by a person.toml"))
@@ -48,108 +236,4 @@ impl Proposal {
             None => Ok(()),
         }
     }
-}
-
-/// Writes the next root document over the files as they are now. Returns its version.
-pub fn propose(tree: &Path, threshold: u32, days: u32, now: i64, output: &dyn Report) -> Result<i64> {
-    let proposal = Proposal::read(tree)?;
-    let versions = folder::root_versions(tree).map_err(doing("read trust/root"))?;
-    let last = versions.last().copied().unwrap_or(0);
-    let before = folder::read_root(tree, last).ok().map(|(root, _)| root);
-    proposal.without_strangers(before.as_ref())?;
-    let people = &proposal.people;
-    let live = |p: &Person| -> Vec<String> {
-        p.keys
-            .iter()
-            .filter(|k| k.revoked.is_none() && k.not_after.0 > now)
-            .map(|k| k.fingerprint.clone())
-            .collect()
-    };
-    let roots: Vec<(String, Vec<String>)> = people
-        .with(Role::Root)
-        .map(|p| (p.id.clone(), live(p)))
-        .filter(|(_, keys)| !keys.is_empty())
-        .collect();
-    if threshold < 1 || threshold as usize > roots.len() {
-        return Err(Failure::usage(format!(
-            "the threshold must be between 1 and {}, the people with the role root",
-            roots.len()
-        )));
-    }
-    let root = Root {
-        version: last + 1,
-        expires: now + i64::from(days) * DAY,
-        threshold: i64::from(threshold),
-        people: roots,
-        files: proposal.files.digests(),
-    };
-    let path = root_folder(tree, root.version).join("root.json");
-    let (version, need) = (root.version, root.threshold);
-    write_whole(&path, &Statement::Root(root).to_bytes())?;
-    output.note(&format!(
-        "{}: now {need} of the roots, old and new: cairn policy sign --as PERSON",
-        path.display()
-    ));
-    Ok(version)
-}
-
-/// Adds a signature to the newest root document.
-pub fn sign(tree: &Path, person: &str, ssh_key: Option<&Path>, now: i64, output: &dyn Report) -> Result<()> {
-    let versions = folder::root_versions(tree).map_err(doing("read trust/root"))?;
-    let newest = *versions.last().ok_or_else(|| {
-        Failure::failed("there is no root document to sign").hint("cairn policy propose --threshold K")
-    })?;
-    let (root, _) = folder::read_root(tree, newest).map_err(doing("read the root document"))?;
-    let Proposal { files, people, policy, keyring } = Proposal::read(tree)?;
-    let person = people
-        .get(person)
-        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {person}")))?;
-    // Nobody signs a list of files that are not the ones he sees.
-    files.check(&root).map_err(|e| {
-        Failure::failed("trust/ changed since the root document was proposed")
-            .because(&e)
-            .hint("cairn policy propose")
-    })?;
-    let trust = tree.join("trust");
-    let signer = Signer::find(person, ssh_key, &trust, &policy, now)?;
-    let (folder, name) = (root_folder(tree, newest), signer.file_name("root"));
-    signature_file::write(&signer, (&keyring, &policy.algorithms), &folder, &name, &Statement::Root(root))?;
-    output.note(&format!("{}", folder.join(name).display()));
-    Ok(())
-}
-
-/// How the policy begins, with an explanation of each line in docs/trust.md.
-const EXAMPLE: &str = include_str!("../../../docs/policy.toml");
-
-/// The example, with the one rule that a small team can keep.
-pub fn first_policy(repository: &str, organisations: usize) -> String {
-    let (head, _) = EXAMPLE.split_once("[groups.default]").unwrap_or((EXAMPLE, ""));
-    let head: String =
-        head.lines().skip_while(|line| line.starts_with('#')).fold(String::new(), |text, line| {
-            let line = if line.starts_with("repository = ") {
-                format!("repository = \"{repository}\"")
-            } else {
-                line.to_owned()
-            };
-            text + &line + "\n"
-        });
-    format!(
-        "# Who must vouch for an image. docs/trust.md says what each line means.\n{head}[groups.default]\n\
-         maintainers = 1\nreviewers = 1\nreproducers = 2\norganisations = {}\n",
-        organisations.clamp(1, 2)
-    )
-}
-
-/// Whether the newest root document is about the files as they are.
-pub fn is_current(tree: &Path, files: &TrustFiles, newest: Option<i64>) -> Result<bool> {
-    let Some(newest) = newest else { return Ok(false) };
-    let (root, _) = folder::read_root(tree, newest).map_err(doing("read the root document"))?;
-    Ok(files.check(&root).is_ok())
-}
-
-/// Whether the person has a signature file beside this root document.
-pub fn has_signed(tree: &Path, version: i64, person: &str) -> Result<bool> {
-    let folder = root_folder(tree, version);
-    let names = folder::signature_names(&folder).map_err(doing("read the root's signatures"))?;
-    Ok(names.iter().any(|name| name.split('.').next() == Some(person)))
 }

@@ -1,6 +1,7 @@
 //! One person signs votes, reviews, proposals, settlements or a snapshot.
 
 mod place;
+mod set;
 mod settle;
 mod snapshot;
 mod vote;
@@ -9,18 +10,18 @@ use crate::signer::Signer;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
 use cairn_core::store::Store;
-use cairn_core::tree::Name;
-use cairn_trust::folder::{self, Trust};
+use cairn_core::tree::{Name, Tree};
+use cairn_trust::folder::{self, Found, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Opinion, Statement};
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::sync::Arc;
 
-/// One person at one sitting. What is signed stands in `vote`, `settle` and `snapshot`.
+/// One person at one sitting. What is signed stands in `vote`, `set`, `settle` and `snapshot`.
 pub struct Session<'a> {
-    pub root: &'a Path,
+    pub tree: &'a Tree,
     pub trust: &'a Trust,
     pub store: &'a Store,
     pub signer: Signer<'a>,
@@ -33,6 +34,8 @@ pub struct Session<'a> {
     pub now: i64,
     /// Votes are signed for in-toto, too.
     pub in_toto: bool,
+    /// Signs again even what is not about to expire.
+    pub renew: bool,
     pub written: usize,
 }
 
@@ -57,16 +60,19 @@ impl Session<'_> {
         self.write(subject, "settlement", &settlement)
     }
 
+    fn signatures(&self, subject: &Subject) -> Result<Arc<Found>> {
+        self.trust
+            .signatures(&subject.name, &subject.definition)
+            .map_err(doing(format!("read the signatures of {}", subject.name)))
+    }
+
     fn opinion(&self, subject: &Subject) -> Opinion {
         Opinion { name: subject.name.to_string(), definition: subject.definition, timestamp: self.now }
     }
 
     /// A review of one's own proposal would be signed in vain.
     fn not_the_author(&self, subject: &Subject) -> Result<()> {
-        let found = self
-            .trust
-            .signatures(self.root, &subject.name, &subject.definition)
-            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let found = self.signatures(subject)?;
         let me = &self.signer.person.id;
         let own = found.signed.iter().any(|signed| {
             let signer = self.trust.people.owner(&signed.fingerprint).map(|(person, _)| &person.id);
@@ -91,7 +97,7 @@ impl Session<'_> {
 
     /// Signs a statement into the definition's folder.
     pub fn write(&mut self, subject: &Subject, kind: &str, statement: &Statement) -> Result<()> {
-        let folder = folder::signature_folder(self.root, &subject.name, &subject.definition);
+        let folder = folder::signature_folder(&subject.name, &subject.definition);
         match self.place(subject, kind, statement)? {
             Some(name) => self.write_in(&folder, &name, statement)?,
             None => {

@@ -4,21 +4,22 @@
 //! agents work as they do elsewhere; `ssh-keygen -Y sign` signs for SSH keys, from the
 //! agent or from the private key file beside the public one.
 
-use cairn_core::failure::{Failure, Result, doing};
+use crate::{gpg, program};
+use cairn_core::failure::{Failure, Result};
 use cairn_trust::envelope::SSH_NAMESPACE;
+use cairn_trust::folder::Trust;
 use cairn_trust::people::{Key, KeyKind, Person};
-use cairn_trust::policy::Policy;
+use cairn_trust::policy::Algorithms;
 use cairn_trust::statement::Statement;
 use std::collections::BTreeSet;
 use std::fs;
-use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 /// A person's key that can sign here.
 pub struct Signer<'a> {
     pub person: &'a Person,
-    key: &'a Key,
+    pub key: &'a Key,
     /// For SSH: the key file to hand to ssh-keygen.
     ssh: PathBuf,
     /// What verifiers take.
@@ -26,33 +27,47 @@ pub struct Signer<'a> {
 }
 
 impl<'a> Signer<'a> {
-    /// The first key of `person` that counts today and whose secret half is here.
-    /// `ssh_key` names a private key file; `trust` is the tree's `trust/`.
+    /// The key of `person` that counts today and whose secret half is here. `ssh_key` names a private key file.
     pub fn find(
+        trust: &'a Trust,
         person: &'a Person,
         ssh_key: Option<&Path>,
-        trust: &Path,
-        policy: &'a Policy,
         now: i64,
     ) -> Result<Signer<'a>> {
-        let usable = |key: &&Key| key.revoked.is_none() && (key.not_before.0..key.not_after.0).contains(&now);
-        for key in person.keys.iter().filter(usable) {
-            let public = trust.join("keys").join(&person.id).join(&key.file);
-            // The agent comes first: the file may want a passphrase that nobody can type here.
-            let own = || if key.kind == KeyKind::Ssh { own_copy(&public) } else { None };
-            let files = match ssh_key {
-                Some(file) => vec![file.to_owned()],
-                None => std::iter::once(public.clone()).chain(own()).collect(),
+        let keys = person.keys.iter().filter(|key| key.is_valid(now));
+        let directory = trust.evidence.path("trust/keys").join(&person.id);
+        Signer::among(person, keys, ssh_key, &directory, &trust.policy.algorithms)
+    }
+
+    /// Of the `keys` whose secret halves are here, the first that lasts longest. `directory` has their public halves.
+    /// Nothing is signed to find out, because each signature may cost a touch.
+    pub(crate) fn among(
+        person: &'a Person,
+        keys: impl Iterator<Item = &'a Key>,
+        ssh_key: Option<&Path>,
+        directory: &Path,
+        algorithms: &'a Algorithms,
+    ) -> Result<Signer<'a>> {
+        let mut keys: Vec<&Key> = keys.collect();
+        // podman reads only OpenPGP signatures.
+        keys.sort_by_key(|key| (key.kind, std::cmp::Reverse(key.not_after)));
+        for key in keys {
+            let public = directory.join(&key.file);
+            let ssh = match (key.kind, ssh_key) {
+                (KeyKind::Openpgp, Some(_)) => None,
+                (KeyKind::Openpgp, None) => gpg::find(&key.fingerprint)
+                    .filter(|key| key.signs && key.has_secret)
+                    .map(|_| PathBuf::new()),
+                // Some encrypted files do not reveal their fingerprint.
+                (KeyKind::Ssh, Some(file)) => ssh_fingerprint(file)
+                    .map_or(file.exists(), |found| found == key.fingerprint)
+                    .then(|| file.to_owned()),
+                // The agent comes first: the file may need a passphrase that nobody can type here.
+                (KeyKind::Ssh, None) if is_in_agent(&key.fingerprint) => Some(public),
+                (KeyKind::Ssh, None) => own_copy(&public),
             };
-            for ssh in files {
-                let signer = Signer { person, key, ssh, hashes: &policy.algorithms.hashes };
-                let fits = match key.kind {
-                    KeyKind::Openpgp => ssh_key.is_none() && has_secret(&key.fingerprint),
-                    KeyKind::Ssh => signer.sign_bytes(b"test\n").is_ok(),
-                };
-                if fits {
-                    return Ok(signer);
-                }
+            if let Some(ssh) = ssh {
+                return Ok(Signer { person, key, ssh, hashes: &algorithms.hashes });
             }
         }
         Err(Failure::failed(format!("no key of {} can sign here", person.id))
@@ -74,17 +89,15 @@ impl<'a> Signer<'a> {
         }
     }
 
-    /// `PERSON.KEY.KIND.sig`; KEY is the end of the fingerprint, in letters a file may have.
+    /// `PERSON.KEY.KIND.sig`.
     pub fn file_name(&self, kind: &str) -> String {
-        let plain: String = self.key.fingerprint.chars().filter(char::is_ascii_alphanumeric).collect();
-        let end = &plain[plain.len().saturating_sub(16)..];
-        format!("{}.{}.{kind}.sig", self.person.id, end.to_lowercase())
+        format!("{}.{}.{kind}.sig", self.person.id, short(&self.key.fingerprint))
     }
 
     /// Any bytes as an OpenPGP message with SHA-256, the only hash that in-toto reads.
     pub fn sign_openpgp(&self, bytes: &[u8]) -> Result<Vec<u8>> {
         match self.key.kind {
-            KeyKind::Openpgp => piped(self.gpg("SHA256"), bytes),
+            KeyKind::Openpgp => program::output(&mut self.gpg("SHA256"), bytes),
             KeyKind::Ssh => Err(Failure::failed(format!("{} signs with an SSH key", self.person.id))
                 .cause("in-toto verifies OpenPGP keys, and no SSH keys")
                 .hint("leave out --in-toto")),
@@ -96,11 +109,11 @@ impl<'a> Signer<'a> {
         format!("{}.{}.link", self.person.id, self.key.fingerprint)
     }
 
-    fn sign_bytes(&self, bytes: &[u8]) -> Result<Vec<u8>> {
+    pub(crate) fn sign_bytes(&self, bytes: &[u8]) -> Result<Vec<u8>> {
         match self.key.kind {
             KeyKind::Openpgp => {
                 let hash = ["sha512", "sha384"].into_iter().find(|hash| self.hashes.contains(*hash));
-                piped(self.gpg(&hash.unwrap_or("sha256").to_uppercase()), bytes)
+                program::output(&mut self.gpg(&hash.unwrap_or("sha256").to_uppercase()), bytes)
             }
             KeyKind::Ssh => {
                 let mut ssh = Command::new("ssh-keygen");
@@ -110,7 +123,7 @@ impl<'a> Signer<'a> {
                     ssh.args(["-O", "hashalg=sha256"]);
                 }
                 ssh.arg("-f").arg(&self.ssh);
-                piped(ssh, bytes)
+                program::output(&mut ssh, bytes)
             }
         }
     }
@@ -125,29 +138,6 @@ impl<'a> Signer<'a> {
     }
 }
 
-/// What a signing program answers to these bytes.
-fn piped(mut command: Command, bytes: &[u8]) -> Result<Vec<u8>> {
-    let name = command.get_program().to_string_lossy().into_owned();
-    let mut child = command
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .map_err(doing(format!("start {name}")))?;
-    let mut stdin = child.stdin.take().expect("it was asked for");
-    // The statement may be longer than a pipe holds, and so may the answer.
-    let output = std::thread::scope(|scope| {
-        scope.spawn(move || stdin.write_all(bytes));
-        child.wait_with_output()
-    });
-    let output = output.map_err(doing(format!("run {name}")))?;
-    if !output.status.success() || output.stdout.is_empty() {
-        let said = String::from_utf8_lossy(&output.stderr);
-        return Err(Failure::failed(format!("{name} made no signature")).cause(said.trim()));
-    }
-    Ok(output.stdout)
-}
-
 /// The secret file beside the public one in `~/.ssh` that has the same key as `public`.
 fn own_copy(public: &Path) -> Option<PathBuf> {
     let key = |path: &Path| fs::read_to_string(path).ok()?.split_whitespace().nth(1).map(str::to_owned);
@@ -159,12 +149,25 @@ fn own_copy(public: &Path) -> Option<PathBuf> {
         .filter(|secret| secret.exists())
 }
 
-fn has_secret(fingerprint: &str) -> bool {
-    let listed = Command::new("gpg")
-        .args(["--batch", "--list-secret-keys", fingerprint])
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .status();
-    listed.is_ok_and(|status| status.success())
+fn is_in_agent(fingerprint: &str) -> bool {
+    program::text(Command::new("ssh-add").args(["-l", "-E", "sha256"]))
+        .is_ok_and(|keys| keys.contains(fingerprint))
+}
+
+/// `SHA256:…` of a public or private key file.
+pub(crate) fn ssh_fingerprint(file: &Path) -> Result<String> {
+    let listed = program::text(Command::new("ssh-keygen").args(["-l", "-E", "sha256", "-f"]).arg(file))?;
+    Ok(listed.split(' ').nth(1).unwrap_or_default().to_owned())
+}
+
+/// The end of a fingerprint, in characters that a file name may have.
+pub(crate) fn short(fingerprint: &str) -> String {
+    let plain: String = fingerprint.chars().filter(char::is_ascii_alphanumeric).collect();
+    plain[plain.len().saturating_sub(16)..].to_lowercase()
+}
+
+/// The person whose secret key is on this machine, if there is exactly one.
+pub fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
+    let mut here = trust.people.iter().filter(|person| Signer::find(trust, person, None, now).is_ok());
+    here.next().filter(|_| here.next().is_none())
 }

@@ -8,7 +8,7 @@
 //! checked N times, on as many threads as there are processors, and nothing is remembered
 //! in between.
 
-use cairn_trust::folder::Trust;
+use cairn_trust::folder::{Evidence, Trust};
 use std::error::Error;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -21,7 +21,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     };
     let (tree, name, definition) = (Path::new(tree), name.parse()?, definition.parse()?);
     let images: usize = images.parse()?;
-    let trust = Trust::load(tree, None, 1_800_000_000)?;
+    let trust = Trust::load(&Evidence::tree(tree), None, 1_800_000_000)?;
     let (next, good) = (AtomicUsize::new(0), AtomicUsize::new(0));
     let threads = std::thread::available_parallelism()?.get();
     let began = Instant::now();
@@ -29,7 +29,7 @@ fn main() -> Result<(), Box<dyn Error>> {
         for _ in 0..threads {
             scope.spawn(|| {
                 while next.fetch_add(1, Ordering::Relaxed) < images {
-                    let found = trust.signatures(tree, &name, &definition).map_or(0, |f| f.signed.len());
+                    let found = trust.signatures(&name, &definition).map_or(0, |f| f.signed.len());
                     good.fetch_add(found, Ordering::Relaxed);
                 }
             });

@@ -9,7 +9,7 @@
 
 use cairn_core::digest::Digest;
 use cairn_core::text::visible_line;
-use cairn_trust::folder::KnownRoot;
+use cairn_trust::folder::{Evidence, KnownRoot};
 use cairn_trust::judge::Judge;
 use cairn_trust::quorum::Question;
 use cairn_trust::roots::Seen;
@@ -47,7 +47,7 @@ fn judge(line: &str) -> Result<Vec<String>> {
     };
     let known = remembered(root)?.map(|(version, digest)| KnownRoot { version, digest });
     let seen = remembered(seen)?.map(|(number, digest)| Seen { number, digest });
-    let judge = Judge::open(Path::new(tree), known, seen, now)?;
+    let judge = Judge::open(&Evidence::tree(Path::new(tree)), known, seen, now)?;
     let verdict = judge.judge(&question);
     Ok(if verdict.is_trusted() { Vec::new() } else { [verdict.reasons, verdict.ignored].concat() })
 }

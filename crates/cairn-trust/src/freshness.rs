@@ -1,18 +1,17 @@
 //! The whole set at one time: `snapshots/N/`, so that nobody can offer an old image
 //! that was trusted once, or a mixture of two sets.
 //!
-//! Only the highest N counts. A signature counts if its key counts *now* and its person
-//! is a maintainer. Of two sets with one number, each signed by enough, none is used,
-//! unless this client has seen one of them before.
+//! The highest N that enough maintainers have signed is in force. Higher ones are pending: they make nothing
+//! trusted, but what they object to or withdraw counts at once. Of two complete snapshots with one number
+//! neither is used, unless this client has seen one of them before.
 
-use crate::folder::{self, FolderError, Trust};
+use crate::folder::{FolderError, Trust};
 use crate::people::Role;
 use crate::quorum::Signed;
 use crate::roots::{self, Seen, Unaccepted};
 use crate::statement::{Snapshot, Statement};
 use cairn_core::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 /// Why there is no set to compare an image with.
 #[derive(Debug, thiserror::Error)]
@@ -28,65 +27,81 @@ pub enum Stale {
     Unreadable(#[from] FolderError),
 }
 
-/// The newest snapshot below `tree`, and what to remember of it. `seen` is what was
-/// remembered before.
-pub fn newest(trust: &Trust, tree: &Path, seen: Option<Seen>, now: i64) -> Result<(Snapshot, Seen), Stale> {
-    let number = *folder::numbered(&tree.join("snapshots"))?.last().ok_or(Stale::None)?;
-    let rule = (trust.policy.snapshot.threshold as usize, trust.policy.maximum_age.snapshot_days);
-    let nobody = Unaccepted::TooFew { whose: "maintainers", have: 0, need: rule.0 };
-    let mut refused = Stale::Unaccepted { number, source: nobody };
-    let mut accepted = Vec::new();
-    for (digest, (snapshot, signers)) in candidates(trust, tree, number, Some(now))? {
-        match roots::accept_snapshot(&snapshot, digest, seen, signers.len(), rule, now) {
-            Ok(()) => accepted.push((snapshot, Seen { number, digest })),
-            Err(source) => refused = Stale::Unaccepted { number, source },
-        }
-    }
-    match accepted.pop() {
-        Some(_) if !accepted.is_empty() => Err(Stale::Two(number)),
-        Some(one) => Ok(one),
-        None => Err(refused),
-    }
+/// A snapshot that at least one maintainer has signed.
+#[derive(Debug, Clone)]
+pub struct Candidate {
+    pub snapshot: Snapshot,
+    pub seen: Seen,
+    pub signers: BTreeSet<String>,
+    /// Whether they are enough.
+    pub is_complete: bool,
 }
 
-/// What maintainers have signed, from the newest number down to the first that enough of
-/// them signed: the objections that these name must not be forgotten in the next one.
-pub fn former(trust: &Trust, tree: &Path, now: i64) -> Result<Vec<Snapshot>, Stale> {
+/// The snapshots from the highest number down to the first that is complete.
+pub fn recent(trust: &Trust, now: i64) -> Result<Vec<Candidate>, Stale> {
     let mut all = Vec::new();
-    for number in folder::numbered(&tree.join("snapshots"))?.into_iter().rev() {
-        let mut accepted = false;
-        for (snapshot, signers) in candidates(trust, tree, number, Some(now))?.into_values() {
-            accepted |= signers.len() >= trust.policy.snapshot.threshold as usize;
-            all.push(snapshot);
-        }
-        if accepted {
+    for number in trust.evidence.numbered("snapshots")?.into_iter().rev() {
+        all.extend(candidates(trust, number, Some(now))?);
+        if all.iter().any(|candidate| candidate.is_complete) {
             break;
         }
     }
     Ok(all)
 }
 
-/// Each distinct snapshot of that number, with the maintainers who signed it. Their keys must
-/// count at the time `at`, or else when the snapshot was made.
-pub(crate) fn candidates(
+/// The one of the [`recent`] snapshots that is in force, and what to remember of it. `seen` is what was
+/// remembered before.
+pub fn in_force(
     trust: &Trust,
-    tree: &Path,
-    number: i64,
-    at: Option<i64>,
-) -> Result<BTreeMap<Digest, (Snapshot, BTreeSet<String>)>, Stale> {
-    let mut all = BTreeMap::new();
-    for signed in trust.snapshot(tree, number)?.signed {
-        let Statement::Snapshot(said) = &signed.statement else { continue };
-        let at = at.unwrap_or(said.created);
-        let Some((snapshot, person)) = signer(trust, &signed, number, at) else { continue };
-        let digest = Digest::of(&signed.statement.to_bytes());
-        let (_, signers) = all.entry(digest).or_insert_with(|| (snapshot.clone(), BTreeSet::new()));
-        signers.insert(person.to_owned());
+    recent: &[Candidate],
+    seen: Option<Seen>,
+    now: i64,
+) -> Result<(Snapshot, Seen), Stale> {
+    // If the remembered snapshot has lost a signer, that is the reason to give, not a rollback.
+    let complete = recent.iter().find(|candidate| candidate.is_complete || Some(candidate.seen) == seen);
+    let number = match complete {
+        Some(candidate) => candidate.seen.number,
+        None => *trust.evidence.numbered("snapshots")?.last().ok_or(Stale::None)?,
+    };
+    let rule = (trust.policy.snapshot.threshold as usize, trust.policy.maximum_age.snapshot_days);
+    let mut source = Unaccepted::TooFew { whose: "maintainers", have: 0, need: rule.0 };
+    let mut accepted = Vec::new();
+    for one in recent.iter().filter(|candidate| candidate.seen.number == number) {
+        match roots::accept_snapshot(&one.snapshot, one.seen.digest, seen, one.signers.len(), rule, now) {
+            Ok(()) => accepted.push((one.snapshot.clone(), one.seen)),
+            Err(why) => source = why,
+        }
     }
-    Ok(all)
+    match accepted.pop() {
+        Some(_) if !accepted.is_empty() => Err(Stale::Two(number)),
+        Some(one) => Ok(one),
+        None => Err(Stale::Unaccepted { number, source }),
+    }
 }
 
-/// The snapshot of that number and the maintainer who signed it, if his key counts now.
+/// Each distinct snapshot of that number. Keys must count at the time `at`, or else when the snapshot was made.
+pub(crate) fn candidates(trust: &Trust, number: i64, at: Option<i64>) -> Result<Vec<Candidate>, Stale> {
+    let mut all: BTreeMap<Digest, Candidate> = BTreeMap::new();
+    for signed in trust.snapshot(number)?.signed {
+        let Statement::Snapshot(said) = &signed.statement else { continue };
+        let Some((snapshot, person)) = signer(trust, &signed, number, at.unwrap_or(said.created)) else {
+            continue;
+        };
+        let same = all.values().find(|other| other.snapshot == *snapshot).map(|other| other.seen.digest);
+        let digest = same.unwrap_or_else(|| Digest::of(&signed.statement.to_bytes()));
+        let candidate = all.entry(digest).or_insert_with(|| Candidate {
+            snapshot: snapshot.clone(),
+            seen: Seen { number, digest },
+            signers: BTreeSet::new(),
+            is_complete: false,
+        });
+        candidate.signers.insert(person.to_owned());
+        candidate.is_complete = candidate.signers.len() >= trust.policy.snapshot.threshold as usize;
+    }
+    Ok(all.into_values().collect())
+}
+
+/// The snapshot of that number and the maintainer who signed it, if the key counts now.
 pub fn signer<'a>(
     trust: &'a Trust,
     signed: &'a Signed,
@@ -95,7 +110,7 @@ pub fn signer<'a>(
 ) -> Option<(&'a Snapshot, &'a str)> {
     let Statement::Snapshot(snapshot) = &signed.statement else { return None };
     let (person, key) = trust.people.owner(&signed.fingerprint)?;
-    let counts = key.revoked.is_none() && (key.not_before.0..key.not_after.0).contains(&now);
+    let counts = key.covers(&signed.digest) && (key.not_before.0..key.not_after.0).contains(&now);
     let good = snapshot.number == number && counts && person.roles.contains(&Role::Maintainer);
     good.then_some((snapshot, person.id.as_str()))
 }

@@ -4,8 +4,9 @@
 //! `--from-layout`, `publish` and `push` need a [`Permit`].
 
 mod older;
+mod published;
 
-use crate::folder::FolderError;
+use crate::folder::{Evidence, FolderError};
 use crate::judge::Judge;
 use crate::quorum::Question;
 use crate::roots::Unaccepted;
@@ -17,7 +18,7 @@ use cairn_core::digests::Digests;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::tree::{Name, Tree};
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::rc::Rc;
 
@@ -35,6 +36,8 @@ pub struct Gate {
     recorded: BTreeMap<Name, Digest>,
     /// For each package that is not a subject, an input that has no line in `digests/`.
     unrecorded_input: BTreeMap<Name, Name>,
+    /// Only in a gate without a tree: the packages that the publisher no longer records.
+    dropped: Option<BTreeSet<Name>>,
     current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
@@ -77,13 +80,9 @@ impl Gate {
     /// Reads the trusted files below `root`, and remembers in `state` what was accepted.
     pub fn open(root: &Path, tree: &Tree, digests: &Digests, state: &StateFile, now: i64) -> Result<Gate> {
         let known = state.read()?;
-        let judge = match Judge::open(root, known.root, known.snapshot, now) {
+        let judge = match Judge::open(&Evidence::tree(root), known.root, known.snapshot, now) {
             Ok(judge) => {
-                let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
-                let accepted = TrustState { root: Some(judge.trust.known), snapshot };
-                if accepted != known {
-                    state.keep(accepted)?;
-                }
+                state.remember(&judge, known)?;
                 Ok(judge)
             }
             Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
@@ -105,17 +104,41 @@ impl Gate {
             let input = package.dependencies().into_iter().find(|input| digests.get(input).is_none())?;
             Some((package.name.clone(), input.clone()))
         });
-        Ok(Gate {
-            unrecorded_input: unrecorded.collect(),
+        let recorded = names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect();
+        Ok(Gate { unrecorded_input: unrecorded.collect(), ..Gate::new(judge, subjects, recorded) })
+    }
+
+    fn new(judge: Result<Judge>, subjects: Vec<Subject>, recorded: BTreeMap<Name, Digest>) -> Gate {
+        Gate {
             judge,
             places: subjects.iter().map(|subject| subject.name.clone()).zip(0..).collect(),
             subjects,
-            recorded: names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect(),
+            recorded,
+            unrecorded_input: BTreeMap::new(),
+            dropped: None,
             current: RefCell::default(),
             older: RefCell::default(),
             versions: RefCell::default(),
             whole_snapshots: RefCell::default(),
-        })
+        }
+    }
+
+    /// Judges every package now, which is faster than asking for one after the other.
+    pub fn judge_all(&self) {
+        if let Ok(judge) = &self.judge {
+            judge.trust.preload(&self.subjects.iter().map(|s| (&s.name, &s.definition)).collect::<Vec<_>>());
+        }
+        self.subjects.iter().for_each(|subject| drop(self.verdict(&subject.name)));
+    }
+
+    /// The verdicts on current images that have been reached so far.
+    pub(crate) fn judged(&self) -> BTreeMap<Name, Rc<Verdict>> {
+        self.current.borrow().clone()
+    }
+
+    /// Whether the package was taken out of `digests/`.
+    fn is_dropped(&self, name: &Name) -> bool {
+        self.dropped.as_ref().map_or(!self.recorded.contains_key(name), |dropped| dropped.contains(name))
     }
 
     /// The trusted files. Fails in a tree without signers.
@@ -164,7 +187,7 @@ impl Gate {
     pub fn verdict_on(&self, name: &Name, image: Digest) -> Rc<Verdict> {
         let current = (self.recorded.get(name) == Some(&image)).then(|| self.verdict(name));
         if let Some(current) = &current
-            && (current.is_trusted() || current.status().is_rejected())
+            && (current.is_trusted() || current.status().is_rejected() || self.lacks_definition(name))
         {
             return current.clone();
         }
@@ -174,6 +197,9 @@ impl Gate {
     }
 
     fn judge_current(&self, name: &Name) -> Verdict {
+        if self.lacks_definition(name) {
+            return self.judge_unlisted(name);
+        }
         let Some(image) = self.recorded.get(name) else {
             return Verdict::new(Status::Refused, ["digests/ records no image for it".to_owned()]);
         };
@@ -191,6 +217,16 @@ impl Gate {
             self.check_past(judge, &question, &mut verdict);
         }
         inherit_worst(&mut verdict, &subject.needs, |name, _| self.verdict(name));
+        // A tree's definitions name the recorded images by construction. A publisher's need not.
+        let is_other = |(name, image): &(&Name, &Digest)| {
+            self.recorded.get(*name).is_some_and(|current| current != *image)
+        };
+        if let Some((input, image)) = subject.needs.iter().find(is_other) {
+            verdict.lower(
+                Status::Refused,
+                format!("it is built from {input} {image}, which the snapshot does not list"),
+            );
+        }
         verdict
     }
 }

@@ -1,12 +1,11 @@
 //! Every snapshot that enough maintainers signed: what was released, and what was taken back.
 
-use crate::folder::{self, Trust};
+use crate::folder::{Evidence, Trust};
 use crate::freshness::{self, Stale};
-use crate::inputs;
 use crate::roots::Seen;
 use crate::statement::{Entry, Named, Snapshot};
+use crate::{inputs, parallel};
 use cairn_core::tree::Name;
-use std::path::Path;
 
 /// Oldest first.
 #[derive(Debug)]
@@ -14,14 +13,13 @@ pub struct History(Vec<(Snapshot, Seen)>);
 
 impl History {
     /// A signature counts here if its key was valid when the snapshot was made, and is not revoked.
-    pub fn read(trust: &Trust, tree: &Path) -> Result<History, Stale> {
+    pub fn read(trust: &Trust) -> Result<History, Stale> {
+        let numbers = trust.evidence.numbered("snapshots")?;
         let mut complete = Vec::new();
-        for number in folder::numbered(&tree.join("snapshots"))? {
-            for (digest, (snapshot, signers)) in freshness::candidates(trust, tree, number, None)? {
-                if signers.len() >= trust.policy.snapshot.threshold as usize {
-                    complete.push((snapshot, Seen { number, digest }));
-                }
-            }
+        for candidates in parallel::map(&numbers, |number| freshness::candidates(trust, *number, None)) {
+            complete.extend(
+                candidates?.into_iter().filter(|one| one.is_complete).map(|one| (one.snapshot, one.seen)),
+            );
         }
         Ok(History(complete))
     }
@@ -35,19 +33,30 @@ impl History {
     }
 
     /// The first snapshot after number `since` that drops the package, other than for a new objection.
-    pub fn withdrawal(&self, tree: &Path, name: &Name, platform: &str, since: i64) -> Option<i64> {
-        let is_about_it = |objection: &Named| match inputs::text(tree, &objection.definition) {
-            Some(text) => text.lines().nth(1) == Some(format!("package {name}").as_str()),
-            None => false,
-        };
-        let drops = |(before, after): &(&Snapshot, &Snapshot)| {
-            after.number > since
-                && listed(before, name, platform).is_some()
-                && listed(after, name, platform).is_none()
-                && !after.objections.iter().any(|new| !before.objections.contains(new) && is_about_it(new))
-        };
-        self.snapshots().zip(self.snapshots().skip(1)).find(drops).map(|(_, after)| after.number)
+    pub fn withdrawal(&self, evidence: &Evidence, name: &Name, platform: &str, since: i64) -> Option<i64> {
+        let mut steps = self.snapshots().zip(self.snapshots().skip(1));
+        let step = steps
+            .find(|(before, after)| after.number > since && drops(evidence, before, after, name, platform));
+        step.map(|(_, after)| after.number)
     }
+}
+
+/// Whether `after` leaves out a package that `before` lists, other than for a new objection.
+pub(crate) fn drops(
+    evidence: &Evidence,
+    before: &Snapshot,
+    after: &Snapshot,
+    name: &Name,
+    platform: &str,
+) -> bool {
+    let Some(entry) = listed(before, name, platform) else { return false };
+    let is_about_it = |objection: &Named| {
+        objection.definition == entry.definition
+            || inputs::text(evidence, &objection.definition)
+                .is_some_and(|text| text.lines().nth(1) == Some(format!("package {name}").as_str()))
+    };
+    listed(after, name, platform).is_none()
+        && !after.objections.iter().any(|new| !before.objections.contains(new) && is_about_it(new))
 }
 
 /// What a snapshot lists for a package.

@@ -3,29 +3,45 @@
 //! It tells what an image was built from when the tree no longer has that definition. It needs no
 //! signature, because its name is its hash.
 
-use crate::folder;
+use crate::folder::Evidence;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 
 const MAX_BYTES: usize = 16 << 20;
 
-pub fn path(tree: &Path, definition: &Digest) -> PathBuf {
-    tree.join("signatures/definitions").join(definition.hex())
+pub const DIRECTORY: &str = "signatures/definitions";
+
+pub fn path(definition: &Digest) -> String {
+    format!("{DIRECTORY}/{}", definition.hex())
 }
 
 /// The text, if it is there and has this hash.
-pub fn text(tree: &Path, definition: &Digest) -> Option<String> {
-    let bytes = folder::read(&path(tree, definition), MAX_BYTES).ok()?;
+pub fn text(evidence: &Evidence, definition: &Digest) -> Option<String> {
+    let bytes = evidence.read(&path(definition), MAX_BYTES).ok()?;
     String::from_utf8(bytes).ok().filter(|text| Digest::of(text.as_bytes()) == *definition)
 }
 
 /// The packages that the text names, with their images.
 pub fn packages(text: &str) -> BTreeMap<Name, Digest> {
-    let package = |line: &str| {
-        let (name, image) = line.strip_prefix("image ")?.split_once(' ')?;
-        Some((name.parse().ok()?, image.parse().ok()?))
-    };
     text.lines().filter_map(package).collect()
+}
+
+/// The inputs whose images differ, if the two texts differ in nothing else.
+pub fn only_changed(old: &str, new: &str) -> Option<Vec<Name>> {
+    if old.lines().count() != new.lines().count() {
+        return None;
+    }
+    let different = old.lines().zip(new.lines()).filter(|(old, new)| old != new);
+    different
+        .map(|(old, new)| {
+            let (old, new) = (package(old)?.0, package(new)?.0);
+            (old == new).then_some(new)
+        })
+        .collect()
+}
+
+fn package(line: &str) -> Option<(Name, Digest)> {
+    let (name, image) = line.strip_prefix("image ")?.split_once(' ')?;
+    Some((name.parse().ok()?, image.parse().ok()?))
 }

@@ -1,8 +1,8 @@
 //! One image on its own: its signatures ([`crate::quorum`]) and the newest snapshot
 //! ([`crate::freshness`]). [`crate::gate`] adds the images below it.
 
-use crate::folder::{FolderError, Found, KnownRoot, Trust};
-use crate::freshness::{self, Stale};
+use crate::folder::{Evidence, FolderError, Found, KnownRoot, Trust};
+use crate::freshness::{self, Candidate, Stale};
 use crate::history::{self, History};
 use crate::people::KeyKind;
 use crate::policy::Policy;
@@ -11,22 +11,22 @@ use crate::roots::{self, Seen, Unaccepted};
 use crate::statement::{Entry, Named, Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
 use std::cell::OnceCell;
-use std::path::{Path, PathBuf};
+use std::collections::BTreeSet;
 
 /// The trusted files and the newest snapshot, read once.
 #[derive(Debug)]
 pub struct Judge {
     /// Who is believed.
     pub trust: Trust,
-    /// The newest snapshot, and what to remember of it; or why there is none.
+    /// The snapshot in force, and what to remember of it; or why there is none.
     pub fresh: Result<(Snapshot, Seen), Stale>,
-    /// The directory with `trust/`, `signatures/` and `snapshots/`.
-    pub tree: PathBuf,
+    /// The pending snapshots and the last complete one, newest first.
+    pub recent: Vec<Candidate>,
     /// Seconds since 1970.
     pub now: i64,
     seen: Option<Seen>,
-    /// Objections that stand even if their files are gone.
-    named: Vec<Named>,
+    /// What those name: withdrawals, and objections that stand even if their files are gone.
+    pub named: Vec<Named>,
     history: OnceCell<Result<History, Stale>>,
 }
 
@@ -34,32 +34,42 @@ impl Judge {
     /// Reads `trust/` and the newest snapshot. `root` and `seen` are what this client has
     /// accepted before.
     pub fn open(
-        tree: &Path,
+        evidence: &Evidence,
         root: Option<KnownRoot>,
         seen: Option<Seen>,
         now: i64,
     ) -> Result<Judge, FolderError> {
-        let trust = Trust::load(tree, root, now)?;
-        let fresh = freshness::newest(&trust, tree, seen, now);
-        let named = match &fresh {
-            Ok((snapshot, _)) => snapshot.objections.clone(),
-            // Snapshots that cannot be read refuse every image in `check_freshness`.
-            Err(_) => freshness::former(&trust, tree, now)
-                .into_iter()
-                .flatten()
-                .flat_map(|s| s.objections)
-                .collect(),
+        let trust = Trust::load(evidence, root, now)?;
+        let (fresh, recent) = match freshness::recent(&trust, now) {
+            Ok(recent) => (freshness::in_force(&trust, &recent, seen, now), recent),
+            Err(unreadable) => (Err(unreadable), Vec::new()),
         };
-        Ok(Judge { trust, fresh, tree: tree.to_owned(), now, seen, named, history: OnceCell::new() })
+        let named: BTreeSet<Named> = recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
+        Ok(Judge {
+            trust,
+            fresh,
+            recent,
+            now,
+            seen,
+            named: named.into_iter().collect(),
+            history: OnceCell::new(),
+        })
     }
 
-    /// The newest snapshot, or why there is none.
+    /// The newest complete snapshot, even if it has expired.
+    pub fn last_complete(&self) -> Option<&Snapshot> {
+        self.snapshot()
+            .ok()
+            .or_else(|| self.recent.iter().find(|one| one.is_complete).map(|one| &one.snapshot))
+    }
+
+    /// The snapshot in force, or why there is none.
     pub fn snapshot(&self) -> Result<&Snapshot, &Stale> {
         self.fresh.as_ref().map(|(snapshot, _)| snapshot)
     }
 
-    pub(crate) fn history(&self) -> Result<&History, &Stale> {
-        self.history.get_or_init(|| History::read(&self.trust, &self.tree)).as_ref()
+    pub fn history(&self) -> Result<&History, &Stale> {
+        self.history.get_or_init(|| History::read(&self.trust)).as_ref()
     }
 
     /// Answers the question for an image that the newest snapshot must list.
@@ -86,7 +96,7 @@ impl Judge {
 
     fn count(&self, question: &Question, policy: &Policy) -> Verdict {
         let question = Question { named: self.named.clone(), ..question.clone() };
-        let found = match self.trust.signatures(&self.tree, &question.name, &question.definition) {
+        let found = match self.trust.signatures(&question.name, &question.definition) {
             Ok(found) => found,
             Err(error) => return Verdict::new(Status::Refused, [error.to_string()]),
         };
@@ -96,8 +106,26 @@ impl Judge {
         verdict.ignored.extend(tally.ignored.iter().map(|(file, why)| format!("{file}: {why}")));
         verdict.ignored.extend(found.bad.iter().map(|(file, why)| format!("{file}: {why}")));
         verdict.tally = tally;
-        verdict.votes = openpgp_votes(&question, &found, rules);
+        verdict.ignored.extend(self.trust.bad_sets().iter().take(3).cloned());
+        (verdict.vote_keys, verdict.votes) = openpgp_votes(&question, &found, rules).into_iter().unzip();
+        self.check_withdrawals(&question, &mut verdict);
         verdict
+    }
+
+    /// One maintainer's signature is enough to withdraw an image.
+    fn check_withdrawals(&self, question: &Question, verdict: &mut Verdict) {
+        if let Some(named) = self.named.iter().find(|named| named.withdrawn_image() == Some(question.image)) {
+            return verdict.lower(Status::Withdrawn, &named.person);
+        }
+        let Some(complete) = self.last_complete() else { return };
+        let mut pending =
+            self.recent.iter().map(|one| &one.snapshot).filter(|one| one.number > complete.number);
+        let drops = |next: &&Snapshot| {
+            history::drops(&self.trust.evidence, complete, next, &question.name, &question.platform)
+        };
+        if let Some(next) = pending.find(drops) {
+            verdict.lower(Status::Withdrawn, format!("withdrawn in snapshot {}", next.number));
+        }
     }
 
     fn check_freshness(&self, verdict: &mut Verdict) {
@@ -149,17 +177,18 @@ fn decide(question: &Question, signed: &[Signed], rules: Rules<'_>) -> (Status, 
     }
 }
 
-/// The files of the votes that count if only OpenPGP keys do.
-fn openpgp_votes(question: &Question, found: &Found, rules: Rules<'_>) -> Vec<Vec<u8>> {
-    let is_openpgp = |signed: &&Signed| {
-        rules.people.owner(&signed.fingerprint).is_some_and(|(_, key)| key.kind == KeyKind::Openpgp)
+/// The keys and files of the votes that count if only single OpenPGP signatures do.
+fn openpgp_votes(question: &Question, found: &Found, rules: Rules<'_>) -> Vec<(String, Vec<u8>)> {
+    let is_readable = |signed: &&Signed| {
+        found.files.contains_key(&signed.source)
+            && rules.people.owner(&signed.fingerprint).is_some_and(|(_, key)| key.kind == KeyKind::Openpgp)
     };
-    let signed: Vec<Signed> = found.signed.iter().filter(is_openpgp).cloned().collect();
+    let signed: Vec<Signed> = found.signed.iter().filter(is_readable).cloned().collect();
     let (_, _, tally) = decide(question, &signed, rules);
     let file = |vote: Vote| {
         let said = Statement::Reproduction(vote.said);
         let one = signed.iter().find(|one| one.fingerprint == vote.fingerprint && one.statement == said)?;
-        found.files.get(&one.source).cloned()
+        Some((vote.fingerprint, found.files.get(&one.source)?.clone()))
     };
     tally.votes.into_iter().filter_map(file).collect()
 }

@@ -15,21 +15,27 @@
 //! and refuses what two readers could understand in two ways.
 #![forbid(unsafe_code)]
 
+pub mod bundle;
+pub mod collect;
 pub mod date;
 pub mod envelope;
+pub mod expiry;
 pub mod folder;
 pub mod freshness;
 pub mod gate;
-mod history;
+pub mod history;
 pub mod inputs;
 pub mod judge;
 pub mod near_miss;
+mod parallel;
 pub mod people;
 pub mod policy;
+pub mod publisher;
 pub mod quorum;
+pub mod reference;
 pub mod roots;
 pub mod statement;
 pub mod subject;
-mod toml;
+pub mod toml;
 pub mod trust_state;
 pub mod verdict;

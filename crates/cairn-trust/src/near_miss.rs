@@ -3,30 +3,31 @@
 //! A definition is every file beside the Containerfile, with its run bit. An editor's file, or
 //! a stick that knows no run bits, makes another one of it, and then nobody's vote counts.
 
+use crate::folder::Trust;
+use crate::inputs;
 use crate::subject::Subject;
-use cairn_core::graph::definition_digest;
+use cairn_core::graph::{definition_digest, definition_list};
 use cairn_core::tree::{FileEntry, FileKind, Package};
-use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
 
 /// Up to so many files, every combination of run bits is tried.
 const FEW: usize = 12;
 
 /// The difference from a definition that somebody signed, if that is all; `None` if this one
 /// is signed, or none is.
-pub fn why(root: &Path, package: &Package, subject: &Subject) -> Option<String> {
-    let folder = root.join("signatures").join(subject.name.flat());
-    let names = match fs::read_dir(&folder) {
-        Ok(entries) => entries.filter_map(|entry| entry.ok()?.file_name().into_string().ok()).collect(),
-        Err(_) => BTreeSet::new(),
-    };
-    if names.is_empty() || names.contains(&subject.definition.hex()) {
+pub fn why(trust: &Trust, package: &Package, subject: &Subject) -> Option<String> {
+    let names = trust.signed_definitions(&subject.name).ok()?;
+    if names.is_empty() || names.contains(&subject.definition) {
         return None;
+    }
+    let text = definition_list(package, &subject.needs);
+    let earlier = names.iter().filter_map(|definition| inputs::text(&trust.evidence, definition));
+    if let Some(changed) = earlier.filter_map(|old| inputs::only_changed(&old, &text)).min_by_key(Vec::len) {
+        let changed: Vec<String> = changed.iter().map(ToString::to_string).collect();
+        return Some(format!("only its inputs changed since it was signed: {}", changed.join(", ")));
     }
     let signed = |files: Vec<FileEntry>| {
         let package = Package { files, ..package.clone() };
-        names.contains(&definition_digest(&package, &subject.needs).hex())
+        names.contains(&definition_digest(&package, &subject.needs))
     };
     let at = |file: &FileEntry| format!("packages/{}/{}", subject.name, file.path);
     let list = |files: &[&FileEntry]| files.iter().map(|f| at(f)).collect::<Vec<_>>().join(", ");
@@ -95,4 +96,16 @@ fn with_run_bits(files: &[&FileEntry], changed: &[&FileEntry]) -> Vec<FileEntry>
 
 fn is_executable(file: &FileEntry) -> bool {
     matches!(file.kind, FileKind::File { executable: true, .. })
+}
+
+/// Files of a package that an editor or a file manager probably left there.
+pub fn litter(package: &Package) -> impl Iterator<Item = &str> {
+    package.files.iter().map(|file| file.path.as_str()).filter(|path| {
+        let name = path.rsplit('/').next().unwrap_or_default();
+        let endings =
+            ["~", "#", ".swp", ".swo", ".kate-swp", ".orig", ".rej", ".bak", ".DS_Store", "Thumbs.db"];
+        endings.iter().any(|ending| name.ends_with(ending))
+            || name.starts_with(".#")
+            || name.starts_with("._")
+    })
 }

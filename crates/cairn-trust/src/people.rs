@@ -18,6 +18,7 @@
 //! digits and `-`. A machine has the role `machine` and no other.
 
 use crate::date::Date;
+use cairn_core::digest::Digest;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -89,8 +90,28 @@ pub struct Key {
     pub not_before: Date,
     /// Signatures made from this day on do not count.
     pub not_after: Date,
-    /// If set, no signature counts, whenever it was made.
+    /// If set, only the statements in `kept` count, whatever the dates of the others.
     pub revoked: Option<Date>,
+    /// Statements that the roots let stand when the key was retired, by the digest of the signed bytes.
+    #[serde(skip)]
+    pub kept: BTreeSet<Digest>,
+}
+
+impl Key {
+    /// Whether it can sign at that time.
+    pub fn is_valid(&self, at: i64) -> bool {
+        self.revoked.is_none() && (self.not_before.0..self.not_after.0).contains(&at)
+    }
+
+    /// Whether a statement escapes revocation.
+    pub fn covers(&self, statement: &Digest) -> bool {
+        self.revoked.is_none() || self.kept.contains(statement)
+    }
+
+    /// Where a part of `kept` is stored, below `trust/`.
+    pub fn kept_list(&self, person: &str, part: usize) -> String {
+        format!("keys/{person}/{}.{part}.kept", self.file)
+    }
 }
 
 /// A person, or a machine.
@@ -189,6 +210,16 @@ impl Person {
         rules.into_iter().find(|(holds, _)| !holds).map(|(_, rule)| rule)
     }
 
+    /// Whether podman can check what this person signs at that time.
+    pub fn has_openpgp_key(&self, at: i64) -> bool {
+        self.keys.iter().any(|key| key.kind == KeyKind::Openpgp && key.is_valid(at))
+    }
+
+    /// When the last key that is not revoked ends.
+    pub fn last_day(&self) -> Option<i64> {
+        self.keys.iter().filter(|key| key.revoked.is_none()).map(|key| key.not_after.0).max()
+    }
+
     /// Whether its votes never count.
     pub fn is_machine(&self) -> bool {
         self.roles.contains(&Role::Machine)
@@ -261,12 +292,16 @@ impl People {
         self.people.values()
     }
 
-    /// Whether somebody of that name has a say in what an image is: the role, and a key that
-    /// is not revoked.
-    pub fn may_object(&self, id: &str) -> bool {
+    /// Whether an objection by that person still counts: it needs the role, and a key that covers it.
+    pub fn may_object(&self, id: &str, statement: &Digest) -> bool {
         let roles = [Role::Reproducer, Role::Machine];
         let able = |p: &Person| roles.iter().any(|r| p.roles.contains(r));
-        self.get(id).is_some_and(|p| able(p) && p.keys.iter().any(|k| k.revoked.is_none()))
+        self.get(id).is_some_and(|p| able(p) && p.keys.iter().any(|k| k.covers(statement)))
+    }
+
+    /// Everybody with a role who can sign at that time.
+    pub fn active(&self, role: Role, at: i64) -> impl Iterator<Item = &Person> {
+        self.with(role).filter(move |person| person.keys.iter().any(|key| key.is_valid(at)))
     }
 
     /// Everybody with a role.

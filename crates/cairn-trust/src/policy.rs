@@ -17,6 +17,9 @@
 //! [snapshot]
 //! threshold = 2                            # maintainers who sign the whole set
 //!
+//! [sets]                                   # without this table, every vote is signed singly
+//! per-image = ["pallet"]                   # groups whose votes are also signed singly, for podman
+//!
 //! [groups.default]                         # a group without its own table
 //! maintainers = 1                          # who proposed the definition
 //! reviewers = 1                            # who read it; never its author
@@ -50,7 +53,15 @@ pub struct Policy {
     pub maximum_age: MaximumAge,
     /// Who signs the whole set.
     pub snapshot: SnapshotRule,
+    sets: Option<SetRule>,
     groups: BTreeMap<String, Group>,
+}
+
+/// How `cairn sign` writes votes. Verifiers count both forms whatever it says.
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
+struct SetRule {
+    per_image: Vec<String>,
 }
 
 /// What keys and signatures may be made of. What is not listed is refused.
@@ -161,6 +172,21 @@ impl Policy {
         own.expect("a policy without groups.default is refused when it is read")
     }
 
+    /// Every group table with its name.
+    pub fn groups(&self) -> impl Iterator<Item = (&String, &Group)> {
+        self.groups.iter()
+    }
+
+    /// Whether it has the table `[sets]`, as every tree does that `cairn policy setup` starts.
+    pub fn has_sets(&self) -> bool {
+        self.sets.is_some()
+    }
+
+    /// Whether each vote for an image of this group gets a signature that podman can read.
+    pub fn signs_per_image(&self, group: &str) -> bool {
+        self.sets.as_ref().is_none_or(|sets| sets.per_image.iter().any(|named| named == group))
+    }
+
     fn check(&self, people: &People) -> Result<(), PolicyError> {
         let rule = |holds: bool, field: &str, rule: &str| match holds {
             true => Ok(()),
@@ -197,6 +223,19 @@ impl Policy {
     }
 }
 
+impl Algorithms {
+    /// Everything that a policy may list.
+    pub fn all() -> Algorithms {
+        let set = |words: &[&str]| words.iter().map(|word| (*word).to_owned()).collect();
+        Algorithms { openpgp: set(&OPENPGP), ssh: set(&SSH), hashes: set(&HASHES), rsa_minimum_bits: 3072 }
+    }
+
+    /// What the text of a policy lists, whether or not its people have joined yet.
+    pub fn of(policy: &str) -> Option<Algorithms> {
+        crate::toml::read::<Policy>(policy).ok().map(|policy| policy.algorithms)
+    }
+}
+
 impl Group {
     fn check(&self, path: &str, people: &People) -> Result<(), PolicyError> {
         let count = |role| people.with(role).count();
@@ -222,6 +261,23 @@ impl Group {
         }
         Ok(())
     }
+}
+
+/// Every setting of a policy as `TABLE.KEY = VALUE`. They come from the parsed text, so no spelling can hide one.
+pub fn settings(text: &str) -> Vec<String> {
+    fn flatten(prefix: &str, table: &toml::Table) -> Vec<String> {
+        let lines = table.iter().map(|(key, value)| match value {
+            toml::Value::Table(inner) => flatten(&format!("{prefix}{key}."), inner),
+            toml::Value::Integer(number) => vec![format!("{prefix}{key} = {number}")],
+            toml::Value::Array(words) => vec![format!(
+                "{prefix}{key} = {:?}",
+                words.iter().filter_map(toml::Value::as_str).collect::<Vec<_>>()
+            )],
+            other => vec![format!("{prefix}{key} = {:?}", other.as_str().unwrap_or_default())],
+        });
+        lines.flatten().collect()
+    }
+    flatten("", &crate::toml::read(text).unwrap_or_default())
 }
 
 fn reach(field: &str, wanted: u32, available: usize, of: &'static str) -> Result<(), PolicyError> {

@@ -194,6 +194,14 @@ pub fn decide(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Resul
     count::all(question, signed, rules).answer()
 }
 
+/// What is missing or in the way, and what was counted. Pure.
+pub fn shortfall(question: &Question, signed: &[Signed], rules: Rules<'_>) -> (Vec<Reason>, Tally) {
+    match decide(question, signed, rules) {
+        Ok(verified) => (Vec::new(), verified.tally),
+        Err(refusal) => (refusal.reasons, *refusal.tally),
+    }
+}
+
 /// Everything that stands against the image in question, settled or not: what roots read
 /// before they settle. Sorted by person. Pure.
 pub fn objections(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Objection> {

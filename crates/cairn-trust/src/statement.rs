@@ -1,4 +1,4 @@
-//! What a signature says: seven kinds of small JSON documents.
+//! What a signature says: eight kinds of small JSON documents.
 //!
 //! A reproduction is the document that podman and skopeo know ("simple signing"), so
 //! that they verify it without us; what they do not know stands in `optional`:
@@ -14,7 +14,7 @@
 //! ```
 //!
 //! All others are `{"cairn":{"type":KIND,…}}` with KIND one of `maintainer`, `review`,
-//! `dispute`, `settlement`, `snapshot`, `root`. The reader refuses a member that is
+//! `dispute`, `settlement`, `snapshot`, `root`, `set`. The reader refuses a member that is
 //! missing, unknown (only `optional` may hold others) or of another type, and every
 //! document longer than [`MAX_BYTES`] ([`MAX_SNAPSHOT_BYTES`] for a snapshot).
 
@@ -29,7 +29,7 @@ pub use read::{StatementError, parse};
 pub const MAX_BYTES: usize = 64 * 1024;
 /// The most objections that one settlement names: as many as a folder has signatures.
 pub const MAX_SETTLED: usize = 256;
-/// The longest snapshot or root in bytes.
+/// The longest snapshot, root or set in bytes.
 pub const MAX_SNAPSHOT_BYTES: usize = 4 * 1024 * 1024;
 
 /// What somebody signed.
@@ -49,6 +49,21 @@ pub enum Statement {
     Snapshot(Snapshot),
     /// The people, their keys and the policy as they are now.
     Root(Root),
+    /// Reproductions, proposals or reviews under one signature, each a whole statement.
+    Set(Vec<Statement>),
+}
+
+impl Statement {
+    /// The package and definition of a statement that may be an entry of a set.
+    pub fn set_key(&self) -> Option<(&str, Digest)> {
+        match self {
+            Statement::Reproduction(vote) => Some((&vote.name, vote.definition)),
+            Statement::Maintainer(opinion) | Statement::Review(opinion) => {
+                Some((&opinion.name, opinion.definition))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// A built image: what was built, from what, where.
@@ -176,6 +191,27 @@ pub struct Named {
     pub statement: Digest,
 }
 
+/// In `person`, this marks a withdrawal: the reason follows, and `statement` is the image. Nobody can have
+/// such a name, so verifiers that predate withdrawals still read the snapshot.
+const WITHDRAWN: &str = "withdrawn: ";
+
+impl Named {
+    /// The maintainers' objection to an image.
+    pub fn withdrawing(entry: &Entry, reason: &str) -> Named {
+        Named {
+            definition: entry.definition,
+            platform: entry.platform.clone(),
+            person: format!("{WITHDRAWN}{reason}"),
+            statement: entry.image,
+        }
+    }
+
+    /// The image, if this is a withdrawal.
+    pub fn withdrawn_image(&self) -> Option<Digest> {
+        self.person.starts_with(WITHDRAWN).then_some(self.statement)
+    }
+}
+
 /// One image in a [`Snapshot`].
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Entry {
@@ -205,4 +241,11 @@ pub struct Root {
     pub people: Vec<(String, Vec<String>)>,
     /// `trust/policy.toml` and every file below `trust/keys/`, sorted by path.
     pub files: Vec<(String, Digest)>,
+}
+
+impl Root {
+    /// Whether it differs from `before` only in its version and expiry.
+    pub fn renews(&self, before: &Root) -> bool {
+        (self.threshold, &self.people, &self.files) == (before.threshold, &before.people, &before.files)
+    }
 }

@@ -9,7 +9,8 @@
 //! protects against a rollback must outlive it. Former versions kept it there; what they
 //! left is moved.
 
-use crate::folder::{KnownRoot, Trust};
+use crate::folder::{Evidence, KnownRoot, Trust};
+use crate::judge::Judge;
 use crate::roots::Seen;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
@@ -53,10 +54,17 @@ impl StateFile {
         }
     }
 
+    /// Keeps the root and the complete snapshot that a judge accepted. `known` is what it was opened with.
+    pub(crate) fn remember(&self, judge: &Judge, known: TrustState) -> Result<()> {
+        let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
+        let accepted = TrustState { root: Some(judge.trust.known), snapshot };
+        if accepted == known { Ok(()) } else { self.keep(accepted) }
+    }
+
     /// The trusted files, followed from the root that was known here. The newest root is remembered.
     pub fn load_trust(&self, tree: &Path, now: i64) -> Result<Trust> {
         let known = self.read()?;
-        let trust = Trust::load(tree, known.root, now).map_err(|e| Failure::from(&e))?;
+        let trust = Trust::load(&Evidence::tree(tree), known.root, now).map_err(|e| Failure::from(&e))?;
         if known.root != Some(trust.known) {
             self.keep(TrustState { root: Some(trust.known), ..known })?;
         }

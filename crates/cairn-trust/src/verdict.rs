@@ -18,7 +18,7 @@ pub enum Status {
     /// An expired snapshot, a rollback, unreadable files, or an image that nobody recorded.
     #[default]
     Refused,
-    /// Its package was taken out of `digests/`.
+    /// A maintainer withdrew it, or its package was taken out of `digests/`.
     Withdrawn,
     /// Somebody got another image, and the roots have not settled that.
     Disputed,
@@ -63,6 +63,8 @@ pub struct Verdict {
     pub tally: Tally,
     /// The newest OpenPGP vote of each person, as podman and skopeo read it.
     pub votes: Vec<Vec<u8>>,
+    /// The fingerprints of the keys that made them.
+    pub vote_keys: Vec<String>,
 }
 
 impl Verdict {
@@ -76,6 +78,11 @@ impl Verdict {
 
     pub fn is_trusted(&self) -> bool {
         self.status == Status::Trusted
+    }
+
+    /// Whether the status comes from an image below.
+    pub fn is_inherited(&self) -> bool {
+        self.fault_below.is_some()
     }
 
     /// One line: who rebuilt it, or why it is not trusted.

@@ -33,7 +33,7 @@ pub struct Cli {
 /// How `cairn help` arranges the commands.
 const GROUPS: [(&str, &str); 4] = [
     ("Images", "build pull export publish push test list show log shell"),
-    ("Trust", "seeds verify reproduce diff review sign key policy"),
+    ("Trust", "status seeds verify reproduce diff review sign withdraw key policy"),
     ("Packages", "new update lint graph why fetch"),
     ("This machine", "doctor gc fsck completions man help"),
 ];
@@ -117,22 +117,28 @@ pub enum Command {
     List(List),
     /// Describe a package: version, size, build time, how to run it
     #[command(alias = "info")]
+    #[command(after_help = "Example:
+  cairn show python")]
     Show(Name),
     /// Print packages in build order with what they need
     Graph(Graph),
-    /// Explain why B needs A: the shortest chain of dependencies
+    /// Explain why BY needs NEEDED: the shortest chain of dependencies
     Why(Why),
     /// Show what the last build of a package printed, or its times
     Log(Log),
     /// Open a shell where a package's RUN lines run
     Shell(Shell),
     /// List the unreadable bytes that an image rests on
+    #[command(after_help = "Example:
+  cairn seeds python")]
     Seeds(Name),
     /// Delete what no package needs any more from the store
     Gc(Gc),
     /// Check the store for damaged files
     Fsck(Fsck),
     /// Check this machine, and say how to fix what is missing
+    #[command(after_help = "Example:
+  cairn doctor")]
     Doctor,
     #[command(hide = true)]
     Worker(Worker),
@@ -140,39 +146,72 @@ pub enum Command {
     More(More),
 }
 
-/// What a build does without. The program may have to compile it first: src/rest.rs.
+/// What a build does without. The program may have to compile it first: src/lazy_compile.rs.
 #[derive(Debug, Subcommand)]
 pub enum More {
+    /// Show what is due, from whom, and what expires when
+    #[command(after_help = "Examples:
+  cairn status --as ada
+  cairn status openssl      # what a change to it would rebuild")]
+    Status(Status),
     /// Check whether enough people vouch for images (default: all)
+    #[command(after_help = "Examples:
+  cairn verify python
+  cairn verify images.example.org/pallet/python@sha256:DIGEST --root sha256:FINGERPRINT")]
     Verify(Verify),
     /// Show what a reviewer must read before signing
+    #[command(after_help = "Examples:
+  cairn review --as bob     # everything since your last review
+  cairn review zlib")]
     Review(Review),
     /// Vote for images that this machine built
+    #[command(after_help = "Examples:
+  cairn sign --as ada       # one set of all new votes
+  cairn sign --as bob --review --vote --snapshot")]
     Sign(Sign),
-    /// List the trusted keys, or add one
+    /// Tell users not to use an image any more
+    #[command(after_help = "Example:
+  cairn withdraw python@sha256:DIGEST --as ada --reason 'CVE-2030-1234'")]
+    Withdraw(Withdraw),
+    /// List, add, renew, retire or revoke keys
     #[command(subcommand)]
+    #[command(after_help = "Example:
+  cairn key list")]
     Key(KeyCommand),
     /// Show, propose, sign or export the policy
     #[command(subcommand)]
+    #[command(after_help = "Example:
+  cairn policy show")]
     Policy(PolicyCommand),
     /// Fetch finished images that others built, if enough people vouch for them
+    #[command(after_help = "Examples:
+  cairn pull python --from https://images.example.org
+  cairn pull images.example.org/pallet/python --root sha256:FINGERPRINT -o - | docker load")]
     Pull(Pull),
-    /// Write finished images to a folder that any web server hands out, with a catalogue
+    /// Write finished images to a directory for any web server, with a catalogue
+    #[command(after_help = "Example:
+  cairn publish /srv/cairn --repository images.example.org")]
     Publish(Publish),
     /// Copy finished images to a registry, with skopeo
+    #[command(after_help = "Example:
+  cairn push registry.example.org/team python")]
     Push(Push),
     /// Check definitions, tests and sources
     Lint(Lint),
     /// Create a package from a source archive
     New(New),
-    /// Find newer upstream versions, and change the definitions
+    /// Find fixes and new versions; edit, test and commit them
     Update(Update),
     /// Print shell completions
+    #[command(after_help = "Example:
+  cairn completions bash >~/.local/share/bash-completion/completions/cairn")]
     Completions {
         /// The shell
         shell: ShellName,
     },
     /// Write the manual pages to a folder
+    #[command(after_help = "Example:
+  cairn man ~/.local/share/man/man1")]
     Man {
         /// The folder
         dir: PathBuf,

@@ -24,6 +24,8 @@ mod review;
 mod seeds;
 mod shell;
 mod stage;
+#[cfg(feature = "whole")]
+mod status;
 mod store;
 mod test;
 #[cfg(feature = "whole")]
@@ -74,6 +76,8 @@ pub fn run(cli: &Cli, output: Output) -> Result<ExitCode> {
 #[cfg(feature = "whole")]
 fn more(global: &Global, command: &More, output: Output) -> Result<()> {
     match command {
+        More::Status(args) => status::run(global, args, output),
+        More::Withdraw(args) => trust::withdraw(global, args, output),
         More::Verify(args) => trust::verify(global, args, output),
         More::Review(args) => review::run(global, args, output),
         More::Sign(args) => trust::sign(global, args, output),

@@ -18,22 +18,22 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
     if let Some(name) = from_path(text) {
         return if has(&name) { Ok(name) } else { Err(unknown(tree, name.as_str())) };
     }
-    if text.contains('/') {
-        return text.parse().ok().filter(has).ok_or_else(|| unknown(tree, text));
+    among(tree.packages.keys().chain(tree.broken.keys()), text)?.ok_or_else(|| unknown(tree, text))
+}
+
+/// The one of these packages that a whole, flat or short name means.
+pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
+    let readings = [text.parse(), Name::from_flat(text), format!("{READY}/{text}").parse()];
+    if let Some(name) = readings.into_iter().flatten().find(|name| all.clone().any(|known| known == name)) {
+        return Ok(Some(name));
     }
-    let ready = format!("{READY}/{text}").parse();
-    if let Some(name) = [Name::from_flat(text), ready].into_iter().flatten().find(has) {
-        return Ok(name);
-    }
-    let all = tree.packages.keys().chain(tree.broken.keys());
     let mut same: Vec<&Name> = all.filter(|name| name.base() == text && !name.is_test()).collect();
     let is_program = |name: &&Name| !SOURCES.contains(&name.group());
     if same.iter().any(is_program) {
         same.retain(is_program);
     }
     match same[..] {
-        [name] => Ok(name.clone()),
-        [] => Err(unknown(tree, text)),
+        [] | [_] => Ok(same.pop().cloned()),
         _ => {
             let names: Vec<&str> = same.into_iter().map(Name::as_str).collect();
             Err(Failure::usage(format!("{text} can be {}", names.join(" or "))).hint("give the whole name"))

@@ -34,6 +34,12 @@ impl Project {
         })
     }
 
+    /// Whether the user chose a tree, by `--tree` or by being in one. Otherwise it is the installed one, if any.
+    pub fn is_chosen(global: &Global) -> bool {
+        let is_inside = |start: PathBuf| start.ancestors().any(|folder| folder.join("packages").is_dir());
+        global.tree.is_some() || std::env::current_dir().is_ok_and(is_inside)
+    }
+
     pub fn packages(&self) -> PathBuf {
         self.root.join("packages")
     }
@@ -54,7 +60,7 @@ fn installed() -> Option<PathBuf> {
     let program = std::env::current_exe().ok()?.canonicalize().ok()?;
     let shared = program.parent()?.parent()?.join("share/cairn");
     let compiled = Path::new(env!("CARGO_MANIFEST_DIR")).parent()?.parent()?.to_owned();
-    [shared, compiled].into_iter().find(|root| root.join("packages/bootstrap").is_dir())
+    [shared, compiled].into_iter().find(|root| root.join("packages").is_dir())
 }
 
 /// `--home`, `$CAIRN_HOME` or `~/.cache/cairn`.

@@ -321,7 +321,7 @@ vector("an older snapshot than was seen", "is older than 2", lambda t: t.ask(see
 vector("the snapshot that was seen", None, lambda t: t.ask(seen=snapshot_seen(snapshot())))
 vector("another snapshot under the number that was seen", "with other content", lambda t: t.ask(seen=f"1:{OTHER}"))
 vector("a newer snapshot than was seen", None, lambda t: t.set("ada", "eve", number=2, cairn=snapshot(number=2)["cairn"]).ask(seen=snapshot_seen(snapshot())))
-vector("freeze: a newer snapshot that nobody signed hides the old", "snapshot 2", lambda t: t.put("snapshots/2/x.sig", b"x"))
+vector("a newer snapshot that nobody signed leaves the old in force", None, lambda t: t.put("snapshots/2/x.sig", b"x"))
 vector("a new image listed only by the old snapshot", "does not list", lambda t: t.set("ada", "eve", number=2, cairn=snapshot(entry(image=OTHER), number=2)["cairn"]))
 
 

@@ -68,11 +68,23 @@ impl History {
         else {
             return Ok(BTreeMap::new());
         };
-        let bad = |error: cairn_core::containerfile::Error| {
-            Failure::failed(format!("{path} of {base} cannot be read")).because(&error)
+        sources_of(&path, &text(&shown))
+    }
+
+    /// The inputs whose recorded images changed last, if the package itself has not changed since.
+    pub fn changed_inputs(&self, needs: &BTreeMap<Name, Digest>) -> Option<Vec<Name>> {
+        let commits = text(&self.git(&["log", "--format=%H", "--max-count=100", "--", "digests"])?);
+        let is_same = |commit: &&str| {
+            self.git(&["diff", "--quiet", commit, "--", &self.folder]).is_some_and(|o| o.status.success())
         };
-        let recipe = cairn_core::containerfile::parse(&path, &text(&shown)).map_err(bad)?;
-        Ok(plan::needs(&recipe, &BTreeMap::new()).map_err(bad)?.sources)
+        commits.lines().take_while(is_same).find_map(|commit| {
+            let lines = text(&self.git(&["grep", "-h", "", commit, "--", "digests"])?);
+            let changed = needs
+                .iter()
+                .filter(|(name, image)| !lines.contains(&format!("{} {} ", image.hex(), name.base())));
+            Some(changed.map(|(name, _)| name.clone()).collect::<Vec<_>>())
+                .filter(|changed| !changed.is_empty())
+        })
     }
 
     fn must(&self, arguments: &[&str]) -> Result<String> {
@@ -85,8 +97,31 @@ impl History {
     }
 
     fn git(&self, arguments: &[&str]) -> Option<Output> {
-        Command::new("git").arg("-C").arg(&self.root).args(arguments).output().ok()
+        git(&self.root, arguments)
     }
+}
+
+/// The version of a file that has this hash, if a commit has it. History can be rewritten, but not to another
+/// text with the same hash.
+pub fn earlier(root: &Path, path: &str, hash: Digest) -> Option<Vec<u8>> {
+    let commits =
+        text(&git(root, &["--literal-pathspecs", "log", "--full-history", "--format=%H", "--", path])?);
+    let version =
+        |commit: &str| Some(git(root, &["cat-file", "blob", &format!("{commit}:./{path}")])?.stdout);
+    commits.lines().filter_map(version).find(|bytes| Digest::of(bytes) == hash)
+}
+
+/// The sources that an earlier Containerfile names.
+pub(super) fn sources_of(path: &str, text: &str) -> Result<BTreeMap<Digest, Source>> {
+    let bad = |error: cairn_core::containerfile::Error| {
+        Failure::failed(format!("the earlier {path} cannot be read")).because(&error)
+    };
+    let recipe = cairn_core::containerfile::parse(path, text).map_err(bad)?;
+    Ok(plan::needs(&recipe, &BTreeMap::new()).map_err(bad)?.sources)
+}
+
+fn git(root: &Path, arguments: &[&str]) -> Option<Output> {
+    Command::new("git").arg("-C").arg(root).args(arguments).output().ok()
 }
 
 fn text(output: &Output) -> String {

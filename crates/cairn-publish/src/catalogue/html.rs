@@ -1,5 +1,6 @@
 //! What all pages share: the frame, escaping, sizes.
 
+use super::Site;
 use cairn_core::text::visible;
 
 /// A small pile of stones: the only picture that is not data.
@@ -23,16 +24,36 @@ pub fn escape(text: &str) -> String {
 }
 
 /// A whole page. `up` leads from it to the front page: `""` or `"../../"`. `body` is HTML.
-pub fn page(title: &str, up: &str, body: &str) -> String {
+pub fn page(site: &Site, title: &str, up: &str, body: &str) -> String {
     let home = if up.is_empty() { "./" } else { up };
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"color-scheme\" content=\"light dark\">\n<title>{}</title>\n\
+         <meta name=\"color-scheme\" content=\"light dark\">\n<title>{} · {name}</title>\n\
          <link rel=\"stylesheet\" href=\"{up}style.css\">\n<link rel=\"icon\" href=\"data:,\">\n</head>\n<body>\n\
-         <header><a class=\"home\" href=\"{home}\">{MARK}cairn</a></header>\n<main>\n{body}</main>\n</body>\n</html>\n",
-        escape(title)
+         <header><a class=\"home\" href=\"{home}\">{MARK}{name}</a></header>\n<main>\n{body}</main>\n\
+         <script src=\"{up}copy.js\"></script>\n</body>\n</html>\n",
+        escape(title),
+        name = escape(site.name())
     )
+}
+
+/// Lines to paste. `copy.js` shows the button.
+pub fn command(text: &str) -> String {
+    format!(
+        "<div class=\"command\"><pre><code>{}</code></pre><button type=\"button\" hidden>Copy</button></div>\n",
+        escape(text)
+    )
+}
+
+/// Text in which backticks mark code.
+pub fn prose(text: &str) -> String {
+    let parts = text.split('`').map(escape).enumerate();
+    parts.map(|(index, part)| if index % 2 == 1 { format!("<code>{part}</code>") } else { part }).collect()
+}
+
+pub fn link(url: &str, text: &str) -> String {
+    format!("<a href=\"{}\">{}</a>", escape(url), escape(text))
 }
 
 /// Definitions go on after the package's name; here the words stand alone.

@@ -1,29 +1,32 @@
 //! The page of one image, and the list of its files.
 
 use super::html::{self, escape, size};
-use super::{Entry, File, Site, Source, picture};
-use crate::folder::source_path;
+use super::{Entry, File, Pages, Site, Source, Version, check, picture, upstream};
+use crate::folder::{blob_path, source_path};
+use cairn_core::text::count;
 use cairn_core::tree::Name;
 use cairn_trust::date;
 use cairn_trust::verdict::Status;
 use std::fmt::Write;
 
-/// `known` says which packages have a page.
-pub fn page(site: &Site, entry: &Entry, used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
+pub fn page(site: &Site, entry: &Entry, used_by: &[&Name], pages: &Pages<'_>) -> String {
     let mut body = format!(
         "<section class=\"intro\">\n<p class=\"quiet\">{group} /</p>\n<h1>{name} <span class=\"version\">{version}</span></h1>\n\
          <p>{about}</p>\n",
         group = escape(entry.name.group()),
         name = escape(entry.name.base()),
         version = escape(&entry.version),
-        about = escape(&html::sentence(&entry.about)),
+        about = html::prose(&html::sentence(&entry.about)),
     );
-    let _ = writeln!(body, "<pre><code>{}</code></pre>\n</section>", escape(&pull(site, entry)));
+    let _ =
+        writeln!(body, "{}<nav>{}</nav>\n</section>", check::usage(site, entry), links(site, entry, pages));
     people(&mut body, entry);
+    body += &check::section(site, entry);
+    history(&mut body, entry);
     let _ = write!(
         body,
-        "<section>\n<h2>The image</h2>\n<p class=\"quiet\">A tag can move. To pin these bytes, add @ and the digest.</p>\n\
-         <dl>\n<dt>Digest</dt><dd><code>{}</code></dd>\n<dt>Size</dt><dd>{}, {} to fetch</dd>\n\
+        "<section>\n<h2>The image</h2>\n\
+         <dl>\n<dt>Digest</dt><dd><code>{}</code></dd>\n<dt>Size</dt><dd>{}, {} compressed</dd>\n\
          <dt>Licence</dt><dd>{}</dd>\n",
         entry.image,
         size(entry.size),
@@ -33,41 +36,84 @@ pub fn page(site: &Site, entry: &Entry, used_by: &[&Name], known: &dyn Fn(&Name)
     for (term, value) in runs(entry) {
         let _ = writeln!(body, "<dt>{term}</dt><dd><code>{}</code></dd>", escape(&value));
     }
+    let sbom = |(name, hash): &(String, _)| {
+        format!(
+            "<a href=\"../../{}\" download=\"{name}.spdx.json\">{name}</a>",
+            blob_path(hash),
+            name = escape(name)
+        )
+    };
+    let sboms = if entry.sboms.is_empty() {
+        "none".to_owned()
+    } else {
+        entry.sboms.iter().map(sbom).collect::<Vec<_>>().join(", ")
+    };
+    let vex = if site.has_vex {
+        "<a href=\"../../vex.json\">vex.json</a>"
+    } else {
+        "none: no patch here fixes a CVE"
+    };
+    let _ = writeln!(body, "<dt id=\"sbom\">SBOM</dt><dd>{sboms}</dd>\n<dt>VEX</dt><dd>{vex}</dd>");
     let _ = write!(
         body,
-        "<dt>Files</dt><dd><a href=\"files.html\">{} files</a></dd>\n</dl>\n</section>\n",
-        entry.files
+        "<dt>Files</dt><dd><a href=\"files.html\">{}</a></dd>\n</dl>\n</section>\n",
+        count(entry.files as usize, "file")
     );
-    list(&mut body, "What it rests on", "Bytes below this image that no person can read:", &entry.opaque);
+    list(&mut body, "What it rests on", "These were not compiled from source here:", &entry.opaque);
     let _ = write!(
         body,
         "<section>\n<h2>Built from, and used by</h2>\n{}</section>\n",
-        picture::svg(&entry.name, &entry.needs, used_by, known)
+        picture::html(&entry.name, &entry.needs, used_by, &|name| pages.contains_key(name))
     );
     list(&mut body, "Fixes", "Applied to the released source:", &entry.fixes);
     let sources: Vec<String> = entry.sources.iter().map(source).collect();
-    html_list(&mut body, "Sources", "Compiled from these archives:", &sources);
-    let check = format!(
-        "git clone REPOSITORY cairn && cd cairn\nmake out/{}.tgz      # prints {}",
-        entry.name.flat(),
-        entry.image
-    );
-    let _ = write!(
-        body,
-        "<section>\n<h2>Check it yourself</h2>\n<p>Build it on your own machine. The digest is the same, or somebody \
-         is wrong.</p>\n<pre><code>{}</code></pre>\n</section>\n",
-        escape(&check)
-    );
-    html::page(&format!("{} · cairn", entry.name), "../../", &body)
+    html_list(&mut body, "Sources", "Built from these archives:", &sources);
+    html::page(site, entry.name.as_str(), "../../", &body)
 }
 
-/// How to get it, by its name.
-pub fn pull(site: &Site, entry: &Entry) -> String {
-    let place = if site.repository.is_empty() { "REGISTRY" } else { &site.repository };
-    match entry.name.group() {
-        "pallet" => format!("docker run --rm -it {place}/{}", entry.name),
-        _ => format!("# in a Containerfile\nCOPY --from={place}/{} . /", entry.name),
+fn links(site: &Site, entry: &Entry, pages: &Pages<'_>) -> String {
+    let all = [
+        (Some("#check".to_owned()), "Check it"),
+        (Some("#history".to_owned()), "History"),
+        ((!entry.sboms.is_empty()).then(|| "#sbom".to_owned()), "SBOM"),
+        (site.has_vex.then(|| "../../vex.json".to_owned()), "VEX"),
+        (entry.recipe.as_ref().map(|path| format!("../../{path}")), "Definition"),
+        (upstream::url(entry, pages), "Upstream"),
+    ];
+    all.into_iter().filter_map(|(url, text)| Some(html::link(&url?, text))).collect()
+}
+
+/// Every published image with its whole digest, so that whoever pinned one finds it.
+fn history(body: &mut String, entry: &Entry) {
+    let mut versions: Vec<&Version> = entry.versions.iter().collect();
+    versions.sort_by_key(|version| std::cmp::Reverse((version.image == entry.image, version.released)));
+    body.push_str("<section id=\"history\">\n<h2>Tags and history</h2>\n<ul class=\"history\">\n");
+    for Version { image, version, tags, released, verdict } in versions {
+        let status = verdict.status();
+        let class = match status {
+            Status::Trusted => "people",
+            _ if status.is_rejected() => "people bad",
+            _ => "people none",
+        };
+        let mut facts =
+            vec![if tags.is_empty() { "no tag".to_owned() } else { format!("tags: {}", tags.join(", ")) }];
+        facts.extend(released.map(|at| format!("released {}", date::show(at))));
+        let why = if status.is_rejected() && *image != entry.image {
+            format!("<br><span class=\"objection\">{}</span>", escape(&verdict.summary()))
+        } else {
+            String::new()
+        };
+        let _ = writeln!(
+            body,
+            "<li id=\"{}\"><b>{}</b> <span class=\"{class}\">{}</span> <span class=\"quiet\">{}</span>\
+             <br><code>{image}</code>{why}</li>",
+            image.hex(),
+            escape(version),
+            status.name(),
+            escape(&facts.join(" · "))
+        );
     }
+    body.push_str("</ul>\n</section>\n");
 }
 
 fn people(body: &mut String, entry: &Entry) {
@@ -160,5 +206,5 @@ pub fn files(site: &Site, name: &Name, files: &[File]) -> String {
         let _ = writeln!(body, "{mode:04o} {:>8}  /{}{link}", size(*bytes), escape(path));
     }
     body.push_str("</pre>\n");
-    html::page(&format!("Files of {name} · cairn"), "../../", &body)
+    html::page(site, &format!("Files of {name}"), "../../", &body)
 }

@@ -1,18 +1,31 @@
 //! What an image is built from and what is built from it, as a picture whose names are links.
 
-use super::html::escape;
+use super::html::{self, escape};
 use cairn_core::tree::Name;
 use std::fmt::Write;
 
 const ROW: usize = 30;
 const BOX: usize = 200;
 const GAP: usize = 90;
-/// More than this many on one side are counted, not drawn.
-const MOST: usize = 16;
 
-pub fn svg(name: &Name, needs: &[Name], used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
+/// The picture, and the same as two lists for a screen that is too narrow for it.
+pub fn html(name: &Name, needs: &[Name], used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
+    let item = |name: &Name| {
+        if known(name) { html::link(&format!("../../{name}/"), name.as_str()) } else { name.to_string() }
+    };
+    let list =
+        |items: Vec<String>| if items.is_empty() { "no other package".to_owned() } else { items.join(", ") };
+    format!(
+        "{}<dl class=\"narrow\"><dt>Built from</dt><dd>{}</dd><dt>Used by</dt><dd>{}</dd></dl>\n",
+        svg(name, needs, used_by, known),
+        list(needs.iter().map(item).collect()),
+        list(used_by.iter().copied().map(item).collect())
+    )
+}
+
+fn svg(name: &Name, needs: &[Name], used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
     let left: Vec<&Name> = needs.iter().collect();
-    let rows = left.len().min(MOST + 1).max(used_by.len().min(MOST + 1)).max(1);
+    let rows = left.len().max(used_by.len()).max(1);
     let height = rows * ROW + 10;
     let width = 3 * BOX + 2 * GAP;
     let middle = height / 2;
@@ -39,20 +52,12 @@ fn side(
     height: usize,
     known: &dyn Fn(&Name) -> bool,
 ) {
-    let drawn = if names.len() > MOST + 1 { MOST } else { names.len() };
-    let rows = drawn + usize::from(drawn < names.len());
-    let top = (height - rows * ROW) / 2 + ROW / 2;
-    for row in 0..rows {
+    let top = (height - names.len() * ROW) / 2 + ROW / 2;
+    for (row, name) in names.iter().enumerate() {
         let y = top + row * ROW;
         let bend = usize::midpoint(from, to);
         let _ = writeln!(out, "<path d=\"M{from} {y} C{bend} {y} {bend} {middle} {to} {middle}\"/>");
-        match names.get(row).filter(|_| row < drawn) {
-            Some(name) => {
-                let link = known(name).then(|| format!("../../{name}/"));
-                label(out, x, y, name.as_str(), "", link);
-            }
-            None => label(out, x, y, &format!("and {} more", names.len() - drawn), "more", None),
-        }
+        label(out, x, y, name.as_str(), "", known(name).then(|| format!("../../{name}/")));
     }
 }
 

@@ -4,7 +4,6 @@ use crate::folder::{Error, Folder};
 use crate::repository::Repository;
 use cairn_core::failure::{Failure, Kind, doing};
 use cairn_core::json::Value;
-use cairn_trust::folder::numbered;
 use cairn_trust::gate::Gate;
 
 const FILE: &str = "published.json";
@@ -30,16 +29,15 @@ impl State {
     /// Moves on to the tree's snapshot. An older clone is refused: it would move tags back.
     pub fn advance(&mut self, gate: &Gate) -> Result<(), Failure> {
         let judge = gate.judge().ok();
-        let numbers = judge.map(|judge| numbered(&judge.tree.join("snapshots"))).transpose();
+        let numbers = judge.map(|judge| judge.trust.evidence.numbered("snapshots")).transpose();
         let newest = numbers.map_err(doing("read snapshots/"))?.and_then(|mut all| all.pop()).unwrap_or(0);
-        if newest < self.snapshot {
+        let in_force = judge.and_then(|judge| Some(judge.snapshot().ok()?.number));
+        if in_force.unwrap_or(newest) < self.snapshot {
             let what =
                 format!("this directory was published with snapshot {}, which the tree lacks", self.snapshot);
             return Err(Failure::new(Kind::Untrusted, what).hint("git pull"));
         }
-        if judge.is_some_and(|judge| judge.snapshot().is_ok()) {
-            self.snapshot = newest;
-        }
+        self.snapshot = in_force.unwrap_or(self.snapshot);
         Ok(())
     }
 
@@ -49,8 +47,10 @@ impl State {
     }
 
     pub fn write(&self, folder: &Folder) -> Result<(), Error> {
-        let state =
-            Value::object([("repository", Value::from(self.place())), ("snapshot", self.snapshot.into())]);
+        let state = Value::object([
+            ("repository", Value::from(self.repository.as_ref().map(Repository::text).unwrap_or_default())),
+            ("snapshot", self.snapshot.into()),
+        ]);
         folder.put(FILE, state.compact().as_bytes()).map(drop)
     }
 }

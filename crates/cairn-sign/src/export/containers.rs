@@ -11,7 +11,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_trust::people::Person;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 
@@ -23,18 +23,13 @@ type Keys = (&'static str, String);
 
 /// Writes all of it; gives the number of signatures in the lookaside.
 pub fn write(export: &Export<'_>) -> Result<usize> {
-    let Export { dir, trust, .. } = export;
-    let signed = plain(&trust.policy.repository, "trust/policy.toml: repository")?;
-    let mut places = vec![(signed, Value::object([("type", Value::from("matchRepository"))]))];
-    // The clients refuse a policy that names a place twice.
-    let mirrors: BTreeSet<&str> = export.mirrors.iter().map(String::as_str).collect();
-    for mirror in mirrors.into_iter().filter(|mirror| *mirror != signed) {
-        let identity = Value::object([
-            ("type", Value::from("remapIdentity")),
-            ("prefix", mirror.into()),
-            ("signedPrefix", signed.into()),
-        ]);
-        places.push((plain(mirror, "--mirror")?, identity));
+    let dir = &export.dir;
+    let places = places(export)?;
+    let groups: BTreeSet<&str> = export.subjects.iter().map(|(subject, _)| subject.name.group()).collect();
+    for group in groups.into_iter().filter(|group| !is_expressible(export, group)) {
+        export.output.note(&format!(
+            "podman and skopeo will reject new images of {group}: too few reproducers have OpenPGP keys"
+        ));
     }
     let with_files = policy(export, &places, &|set| {
         let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
@@ -43,9 +38,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     })?;
     write_whole(&dir.join("policy.json"), with_files.indented().as_bytes())?;
     // For other machines, which have no keyrings/.
-    let alone =
-        policy(export, &places, &|set| Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?))))?;
-    write_whole(&dir.join("policy-with-keys.json"), alone.indented().as_bytes())?;
+    write_whole(&dir.join("policy-with-keys.json"), self_contained(export)?.as_bytes())?;
     let mut registries = "docker:\n".to_owned();
     for (place, _) in &places {
         registries += &format!("  {place}:\n    lookaside: file://{}/lookaside\n", url(dir));
@@ -66,6 +59,30 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     Ok(signatures)
 }
 
+/// The policy with the keys inside.
+pub fn self_contained(export: &Export<'_>) -> Result<String> {
+    Ok(policy(export, &places(export)?, &|set| {
+        Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?)))
+    })?
+    .indented())
+}
+
+fn places<'a>(export: &Export<'a>) -> Result<Vec<Place<'a>>> {
+    let signed = plain(&export.trust.policy.repository, "trust/policy.toml: repository")?;
+    let mut places = vec![(signed, Value::object([("type", Value::from("matchRepository"))]))];
+    // The clients refuse a policy that names a place twice.
+    let mirrors: BTreeSet<&str> = export.mirrors.iter().map(String::as_str).collect();
+    for mirror in mirrors.into_iter().filter(|mirror| *mirror != signed) {
+        let identity = Value::object([
+            ("type", Value::from("remapIdentity")),
+            ("prefix", mirror.into()),
+            ("signedPrefix", signed.into()),
+        ]);
+        places.push((plain(mirror, "--mirror")?, identity));
+    }
+    Ok(places)
+}
+
 /// What clients may accept from these places; `keys` gives a keyring in the policy's words.
 fn policy(
     export: &Export<'_>,
@@ -73,9 +90,18 @@ fn policy(
     keys: &dyn Fn(&[&Person]) -> Result<Keys>,
 ) -> Result<Value> {
     let groups: BTreeSet<&str> = export.subjects.iter().map(|(s, _)| s.name.group()).collect();
-    let mut scopes = Vec::new();
+    let mut rejected = rejected(export);
+    let mut accepted = Vec::new();
     for group in groups {
-        let keys = requirements(export, group, keys)?;
+        if is_expressible(export, group) {
+            accepted.push((group.to_owned(), requirements(export, group, keys)?));
+        } else {
+            rejected.insert(group.to_owned());
+        }
+    }
+    accepted.extend(with_retired_keys(export, &rejected)?);
+    let mut scopes = Vec::new();
+    for (scope, keys) in accepted {
         for (place, identity) in places {
             let signed = |(member, keys): &Keys| {
                 Value::object([
@@ -85,17 +111,45 @@ fn policy(
                     ("signedIdentity", identity.clone()),
                 ])
             };
-            scopes.push((format!("{place}/{group}"), Value::Array(keys.iter().map(signed).collect())));
+            scopes.push((format!("{place}/{scope}"), Value::Array(keys.iter().map(signed).collect())));
         }
     }
     let reject = Value::Array(vec![Value::object([("type", Value::from("reject"))])]);
-    for scope in rejected(export) {
+    for scope in rejected {
         scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{scope}"), reject.clone())));
     }
     Ok(Value::object([
         ("default", reject),
         ("transports", Value::object([("docker", Value::Object(scopes))])),
     ]))
+}
+
+/// Whether enough people have keys that podman can check.
+fn is_expressible(export: &Export<'_>, group: &str) -> bool {
+    voters(export.trust).len() >= export.trust.policy.group(group).reproducers as usize
+}
+
+/// A retired key is in no keyring, because podman would accept whatever it signs later. An image that needs
+/// such a vote gets a rule for its digest alone, which names the keys that voted.
+fn with_retired_keys(
+    export: &Export<'_>,
+    rejected: &BTreeSet<String>,
+) -> Result<BTreeMap<String, Vec<Keys>>> {
+    let mut rules = BTreeMap::new();
+    for Version { name, image, verdict, .. } in &export.versions {
+        let need = export.trust.policy.group(name.group()).reproducers as usize;
+        let mut voted: Vec<_> =
+            verdict.vote_keys.iter().filter_map(|key| export.trust.people.owner(key)).collect();
+        voted.sort_by_key(|(_, key)| key.revoked.is_some());
+        let needs_retired = voted.get(need - 1).is_some_and(|(_, key)| key.revoked.is_some());
+        if needs_retired && verdict.status().keeps_votes() && !rejected.contains(name.as_str()) {
+            let keys = voted[..need].iter().map(|key| {
+                Ok(("keyData", BASE64_STANDARD.encode(export.certificates(std::iter::once(*key))?)))
+            });
+            rules.insert(format!("{name}@{image}"), keys.collect::<Result<_>>()?);
+        }
+    }
+    Ok(rules)
 }
 
 /// `NAME`, `NAME:TAG` and `NAME@DIGEST` of all that clients must not accept.

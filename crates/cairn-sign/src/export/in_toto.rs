@@ -17,11 +17,11 @@ use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Result, doing};
 use cairn_core::json::Value;
 use cairn_trust::date;
+use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::envelope::parts::{Detached, KeyNumbers, detach, key_numbers};
 use cairn_trust::folder;
 use cairn_trust::people::Person;
 use cairn_trust::subject::Subject;
-use std::fs;
 
 /// A person's link, ready to be written.
 struct Link {
@@ -79,13 +79,13 @@ fn package(export: &Export<'_>, subject: &Subject, refused: bool) -> Result<usiz
 
 /// The first key of the person with a good link about this definition.
 fn link(export: &Export<'_>, subject: &Subject, person: &Person) -> Result<Option<Link>> {
-    let folder = folder::signature_folder(export.root, &subject.name, &subject.definition);
+    let folder = folder::signature_folder(&subject.name, &subject.definition);
     for key in openpgp(person) {
-        let path = folder.join(format!("{}.{}.link", person.id, key.fingerprint));
-        let bytes = match fs::read(&path) {
-            Err(error) if error.kind() == std::io::ErrorKind::NotFound => continue,
-            bytes => bytes.map_err(doing(format!("read {}", path.display())))?,
-        };
+        let (evidence, name) = (&export.trust.evidence, format!("{}.{}.link", person.id, key.fingerprint));
+        if !evidence.names(&folder).map_err(doing("read signatures/"))?.contains(&name) {
+            continue;
+        }
+        let bytes = evidence.read(&format!("{folder}/{name}"), MAX_FILE).map_err(doing("read a link"))?;
         let (keyring, algorithms) = (&export.trust.keyring, &export.trust.policy.algorithms);
         let good = keyring.message(&bytes, algorithms).is_ok_and(|(signer, _)| signer == key.fingerprint);
         let hash = |link: &Value, of: &str, name: &str| {

@@ -77,8 +77,7 @@ type Signatures = BTreeMap<String, Vec<u8>>;
 
 /// The good signatures, by the document that they sign.
 fn signatures(export: &Export<'_>, number: i64) -> Result<BTreeMap<Vec<u8>, Signatures>> {
-    let root = export.root;
-    let found = export.trust.snapshot(root, number).map_err(doing("read the newest snapshot"))?;
+    let found = export.trust.snapshot(number).map_err(doing("read the newest snapshot"))?;
     let mut all: BTreeMap<Vec<u8>, Signatures> = BTreeMap::new();
     for signed in &found.signed {
         if freshness::signer(export.trust, signed, number, export.now).is_none() {

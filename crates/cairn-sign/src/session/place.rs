@@ -6,12 +6,11 @@
 use super::Session;
 use crate::signature_file::write;
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
+use cairn_core::failure::Result;
 use cairn_trust::quorum::{Objection, Signed, open};
 use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
-use std::path::Path;
 
 /// The other image, if the statement objects to `image`.
 fn objects(statement: &Statement, image: Digest) -> Option<Digest> {
@@ -28,10 +27,7 @@ impl Session<'_> {
     pub fn place(&self, subject: &Subject, kind: &str, statement: &Statement) -> Result<Option<String>> {
         let first = self.signer.file_name(kind);
         let Some(image) = subject.image else { return Ok(Some(first)) };
-        let found = self
-            .trust
-            .signatures(self.root, &subject.name, &subject.definition)
-            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let found = self.signatures(subject)?;
         let objections: Vec<(&Signed, Digest)> =
             found.signed.iter().filter_map(|s| Some((s, objects(&s.statement, image)?))).collect();
         if let Some(got) = objects(statement, image) {
@@ -53,9 +49,16 @@ impl Session<'_> {
     }
 
     /// Signs a statement into `folder/name`.
-    pub fn write_in(&mut self, folder: &Path, name: &str, statement: &Statement) -> Result<()> {
+    pub fn write_in(&mut self, folder: &str, name: &str, statement: &Statement) -> Result<()> {
         let algorithms = &self.trust.policy.algorithms;
-        write(&self.signer, (&self.trust.keyring, algorithms), folder, name, statement)?;
+        write(
+            &self.signer,
+            (&self.trust.keyring, algorithms),
+            &self.trust.evidence,
+            folder,
+            name,
+            statement,
+        )?;
         self.written += 1;
         Ok(())
     }

@@ -4,8 +4,7 @@
 //! the image again.
 
 use super::Session;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::freshness;
+use cairn_core::failure::{Failure, Result};
 use cairn_trust::quorum::{Question, objections};
 use cairn_trust::statement::{Settlement, Statement};
 use cairn_trust::subject::{PLATFORM, Subject};
@@ -14,14 +13,9 @@ impl Session<'_> {
     /// Settles the package for `image`; says what it settles.
     pub fn settlement(&mut self, subject: &Subject, image: &str) -> Result<Statement> {
         let image = image.parse().map_err(|_| Failure::usage(format!("{image} is not an image digest")))?;
-        let found = self
-            .trust
-            .signatures(self.root, &subject.name, &subject.definition)
-            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let found = self.signatures(subject)?;
         // What a snapshot names is settled, too, if its file is gone.
-        let former = freshness::former(self.trust, self.root, self.now);
-        let former = former.map_err(doing("read snapshots/"))?;
-        let named = former.into_iter().flat_map(|snapshot| snapshot.objections).collect();
+        let named = self.gate.judge()?.named.clone();
         let question = Question { named, ..subject.question(image, self.now) };
         let raised = objections(&question, &found.signed, self.trust.rules());
         for objection in &raised {

@@ -1,28 +1,94 @@
-//! `cairn sign --snapshot`: the whole set as `digests/` has it now, without the images that
-//! somebody objects to, and with the names of these objections: who removes their files
-//! changes nothing.
+//! `cairn sign --snapshot` and `cairn withdraw`: signing the pending snapshot, or the next one.
 
 use super::Session;
+use crate::snapshot::Content;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph::definition_list;
-use cairn_core::tree::Tree;
-use cairn_trust::date::DAY;
+use cairn_trust::date::{self, DAY};
+use cairn_trust::freshness::{Candidate, Stale};
+use cairn_trust::inputs;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::{Question, disputed, open};
 use cairn_trust::statement::{Entry, Named, Snapshot, Statement};
 use cairn_trust::trust_state::TrustState;
-use cairn_trust::{folder, freshness, inputs, judge};
-use std::collections::BTreeSet;
 
 impl Session<'_> {
-    /// Signs the newest snapshot if it says what the tree says; otherwise makes the next.
-    /// Returns a line that names it.
-    pub fn snapshot(&mut self, tree: &Tree, memory: TrustState) -> Result<String> {
+    /// Signs what the tree says now. Returns a line that names the snapshot.
+    pub fn snapshot(&mut self, memory: TrustState) -> Result<String> {
+        let gate = self.gate;
+        self.sign_snapshot(&gate.judge()?.named, memory)
+    }
+
+    /// Signs a snapshot that withdraws these images or, without a reason, no longer does.
+    pub fn withdraw(&mut self, images: &[Entry], reason: Option<&str>, memory: TrustState) -> Result<String> {
+        let mut named = self.gate.judge()?.named.clone();
+        for entry in images {
+            let is_about_it = |one: &Named| one.withdrawn_image() == Some(entry.image);
+            match reason {
+                Some(_) if named.iter().any(is_about_it) => {}
+                Some(reason) => named.push(Named::withdrawing(entry, reason)),
+                None => named.retain(|one| !is_about_it(one)),
+            }
+        }
+        self.sign_snapshot(&named, memory)
+    }
+
+    fn sign_snapshot(&mut self, named: &[Named], memory: TrustState) -> Result<String> {
         self.needs(Role::Maintainer)?;
-        let root = self.root;
-        let numbers = folder::numbered(&root.join("snapshots")).map_err(doing("read snapshots/"))?;
-        let newest = numbers.last().copied().unwrap_or(0);
+        let (gate, policy) = (self.gate, &self.trust.policy);
+        let (judge, newest) = (gate.judge()?, self.newest_number(memory)?);
+        self.refuse_broken()?;
+        self.keep_definitions()?;
+        let content = Content::of(gate, named)?;
+        content.left_out.iter().for_each(|why| self.output.note(why));
+        let is_new = |one: &&Named| judge.last_complete().is_none_or(|last| !last.objections.contains(one));
+        for one in content.objections.iter().filter(is_new).filter(|one| one.withdrawn_image().is_some()) {
+            self.output.note(&format!("{} is {}", one.statement, one.person));
+        }
+        // Signing a complete snapshot again means renewing it, except on its first day.
+        let is_open =
+            |one: &&Candidate| !one.is_complete || !self.renew && self.now - one.snapshot.created < DAY;
+        let (snapshot, mut signers) = match content.signed_as(judge).filter(is_open) {
+            Some(one) => (one.snapshot.clone(), one.signers.clone()),
+            None => {
+                let Content { entries, objections, .. } = content;
+                let expires = self.now + i64::from(policy.maximum_age.snapshot_days) * DAY;
+                (
+                    Snapshot {
+                        number: newest.saturating_add(1),
+                        created: self.now,
+                        expires,
+                        entries,
+                        objections,
+                    },
+                    Default::default(),
+                )
+            }
+        };
+        signers.insert(self.signer.person.id.clone());
+        let Snapshot { number, expires, .. } = snapshot;
+        let said = format!("snapshot {number} ({} images)", snapshot.entries.len());
+        let progress = format!(
+            "Snapshot {number} has {} of {} signatures, and lasts until {}.",
+            signers.len(),
+            policy.snapshot.threshold,
+            date::show(expires)
+        );
+        self.write_in(
+            &format!("snapshots/{number}"),
+            &self.signer.file_name("snapshot"),
+            &Statement::Snapshot(snapshot),
+        )?;
+        self.output.note(&progress);
+        Ok(said)
+    }
+
+    fn newest_number(&self, memory: TrustState) -> Result<i64> {
+        if let Err(unreadable @ Stale::Unreadable(_)) = self.gate.judge()?.snapshot() {
+            return Err(doing("read snapshots/")(unreadable));
+        }
+        let newest =
+            self.trust.evidence.numbered("snapshots").map_err(doing("read snapshots/"))?.pop().unwrap_or(0);
         if let Some(seen) = memory.snapshot.filter(|seen| seen.number > newest) {
             return Err(Failure::failed(format!(
                 "snapshot {} was seen here, and the tree lacks it",
@@ -31,82 +97,30 @@ impl Session<'_> {
             .cause("it may name objections that must not be forgotten")
             .hint(format!("git pull, or bring snapshots/{} back", seen.number)));
         }
-        self.keep_definitions(tree)?;
-        let former = freshness::former(self.trust, root, self.now).map_err(doing("read snapshots/"))?;
-        let (entries, objections) = self.set(&former)?;
-        let current = former.into_iter().find(|s| {
-            s.number == newest
-                && (&s.entries, &s.objections) == (&entries, &objections)
-                && s.expires > self.now
-        });
-        let snapshot = match current {
-            Some(snapshot) => snapshot,
-            None => {
-                let created = self.now;
-                let days = i64::from(self.trust.policy.maximum_age.snapshot_days);
-                Snapshot { number: newest + 1, created, expires: created + days * DAY, entries, objections }
-            }
-        };
-        let folder = root.join("snapshots").join(snapshot.number.to_string());
-        let name = self.signer.file_name("snapshot");
-        let said = format!("snapshot {} ({} images)", snapshot.number, snapshot.entries.len());
-        self.write_in(&folder, &name, &Statement::Snapshot(snapshot))?;
-        Ok(said)
+        Ok(newest)
     }
 
-    /// Stores what each recorded image is built from, for when the tree has moved on.
-    fn keep_definitions(&self, tree: &Tree) -> Result<()> {
+    fn refuse_broken(&self) -> Result<()> {
         if let Some((name, error)) =
-            tree.broken.iter().find(|(name, _)| self.gate.recorded().contains_key(*name))
+            self.tree.broken.iter().find(|(name, _)| self.gate.recorded().contains_key(*name))
         {
             return Err(Failure::failed(format!(
                 "{name} cannot be read, and a snapshot without it would withdraw it"
             ))
             .because(error));
         }
-        for subject in self.gate.subjects().iter().filter(|subject| subject.image.is_some()) {
-            if inputs::text(self.root, &subject.definition).is_none() {
-                let text = definition_list(&tree.packages[&subject.name], &subject.needs);
-                write_whole(&inputs::path(self.root, &subject.definition), text.as_bytes())?;
-            }
-        }
         Ok(())
     }
 
-    /// The images that nobody objects to, and every open objection: in the tree, or named by
-    /// a former snapshot.
-    fn set(&self, former: &[Snapshot]) -> Result<(Vec<Entry>, Vec<Named>)> {
-        let named: BTreeSet<Named> = former.iter().flat_map(|s| s.objections.iter().cloned()).collect();
-        let mut entries = Vec::new();
-        let mut objections = named.clone();
-        objections.retain(|o| self.trust.people.may_object(&o.person));
-        let recorded = self.gate.subjects().iter().filter_map(|s| Some(s.question(s.image?, self.now)));
-        let current: Vec<Question> = recorded.collect();
-        let defined: BTreeSet<_> = current.iter().map(|question| question.definition).collect();
-        // An objection to the version before must outlive its file, too.
-        let before =
-            former.iter().flat_map(|s| &s.entries).filter(|entry| !defined.contains(&entry.definition));
-        for question in before.filter_map(|entry| Question::about(entry, self.now)).chain(current) {
-            let question = Question { named: named.iter().cloned().collect(), ..question };
-            let found = self
-                .trust
-                .signatures(self.root, &question.name, &question.definition)
-                .map_err(doing(format!("read the signatures of {}", question.name)))?;
-            let (signed, rules) = (&found.signed, self.trust.rules());
-            objections.retain(|o| (o.definition, &o.platform) != (question.definition, &question.platform));
-            objections.extend(open(&question, signed, rules).into_iter().map(|o| Named {
-                definition: question.definition,
-                platform: question.platform.clone(),
-                person: o.person,
-                statement: o.statement,
-            }));
-            match disputed(&question, signed, rules) {
-                _ if !defined.contains(&question.definition) => {}
-                Some(why) => self.output.note(&format!("{}: left out: {why}", question.name)),
-                None => entries.push(judge::entry(&question)),
+    /// Stores what each recorded image is built from, for when the tree has moved on.
+    pub(super) fn keep_definitions(&self) -> Result<()> {
+        let evidence = &self.trust.evidence;
+        for subject in self.gate.subjects().iter().filter(|subject| subject.image.is_some()) {
+            if inputs::text(evidence, &subject.definition).is_none() {
+                let text = definition_list(&self.tree.packages[&subject.name], &subject.needs);
+                write_whole(&evidence.path(&inputs::path(&subject.definition)), text.as_bytes())?;
             }
         }
-        entries.sort_by(|a, b| (&a.name, &a.platform).cmp(&(&b.name, &b.platform)));
-        Ok((entries, objections.into_iter().collect()))
+        Ok(())
     }
 }

@@ -14,13 +14,18 @@ use cairn_trust::folder;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
+use std::path::PathBuf;
 
 const CREATOR: &str = concat!("cairn ", env!("CARGO_PKG_VERSION"));
 
 impl Session<'_> {
-    /// Signs the record of the local build, if there is one. Only a package that was
-    /// named must have one.
-    pub fn vote(&mut self, subject: &Subject, named: bool) -> Result<()> {
+    /// Signs the local build of a package that was named.
+    pub fn vote(&mut self, subject: &Subject) -> Result<()> {
+        self.signable(subject, true)?.map_or(Ok(()), |record| self.vote_singly(subject, &record))
+    }
+
+    /// The record of the local build, if it may be signed. For a package that was named, most obstacles are errors.
+    pub(super) fn signable(&mut self, subject: &Subject, named: bool) -> Result<Option<BuildRecord>> {
         if !self.signer.person.is_machine() {
             self.needs(Role::Reproducer)?;
         }
@@ -32,14 +37,14 @@ impl Session<'_> {
                 ))
                 .hint(format!("cairn build --no-cache {}", subject.name)));
             }
-            return Ok(());
+            return Ok(None);
         };
-        let Some(expected) = subject.image else {
+        if subject.image.is_none() {
             self.output.note(&format!("{}: not signed, digests/ has no image for it yet", subject.name));
-            return Ok(());
-        };
+            return Ok(None);
+        }
         if self.signer.person.is_machine() && !self.is_reproduced(subject, &record, named)? {
-            return Ok(());
+            return Ok(None);
         }
         if let Some(input) = self.unvouched_input(subject)? {
             let what = format!("{} rests on {input}, which is neither trusted nor built here", subject.name);
@@ -47,13 +52,17 @@ impl Session<'_> {
                 return Err(Failure::failed(what).hint(format!("cairn build --no-cache {input}")));
             }
             self.output.note(&format!("{what}: not signed"));
-            return Ok(());
+            return Ok(None);
         }
-        let facts = host::facts(&record.engine);
-        if expected != record.image {
-            self.dispute(subject, &record, expected, facts.clone())?;
+        Ok(Some(record))
+    }
+
+    /// A vote in the definition's own directory, after a dispute if the image differs.
+    pub(super) fn vote_singly(&mut self, subject: &Subject, record: &BuildRecord) -> Result<()> {
+        if let Some(expected) = subject.image.filter(|expected| *expected != record.image) {
+            self.dispute(subject, record, expected, host::facts(&record.engine))?;
         }
-        let reproduction = self.reproduction(subject, &record, facts)?;
+        let reproduction = self.reproduction(subject, record);
         if self.in_toto {
             self.link(subject, &reproduction)?;
         }
@@ -108,9 +117,9 @@ impl Session<'_> {
         Ok(None)
     }
 
-    fn reproduction(&self, subject: &Subject, record: &BuildRecord, host: Host) -> Result<Reproduction> {
+    pub(super) fn reproduction(&self, subject: &Subject, record: &BuildRecord) -> Reproduction {
         let machine = self.signer.person.is_machine();
-        Ok(Reproduction {
+        Reproduction {
             reference: format!(
                 "{}/{}:{}",
                 self.trust.policy.repository,
@@ -125,8 +134,8 @@ impl Session<'_> {
             version: record.version.clone(),
             definition: subject.definition,
             platform: record.platform.clone(),
-            host,
-        })
+            host: host::facts(&record.engine),
+        }
     }
 
     fn dispute(
@@ -167,8 +176,12 @@ impl Session<'_> {
     /// The vote once more, as in-toto reads it. It lies beside the vote and no verifier
     /// of ours reads it.
     fn link(&mut self, subject: &Subject, vote: &Reproduction) -> Result<()> {
-        let folder = folder::signature_folder(self.root, &subject.name, &subject.definition);
         let signed = self.signer.sign_openpgp(in_toto::link(vote).as_bytes())?;
-        write_whole(&folder.join(self.signer.link_name()), &signed)
+        write_whole(&self.link_path(subject), &signed)
+    }
+
+    pub(super) fn link_path(&self, subject: &Subject) -> PathBuf {
+        let folder = folder::signature_folder(&subject.name, &subject.definition);
+        self.trust.evidence.path(&folder).join(self.signer.link_name())
     }
 }

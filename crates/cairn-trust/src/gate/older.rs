@@ -2,12 +2,12 @@
 
 use super::{Gate, NO_SIGNERS, inherit_worst};
 use crate::history::{History, listed};
+use crate::inputs;
 use crate::judge::{Judge, entry};
 use crate::quorum::Question;
 use crate::statement::{Entry, Snapshot, Statement};
 use crate::subject::PLATFORM;
 use crate::verdict::{Status, Verdict};
-use crate::{folder, inputs};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::tree::Name;
@@ -21,8 +21,7 @@ impl Gate {
     /// Name, version and digest of every image that a snapshot has listed or somebody has voted for.
     pub fn known_images(&self) -> Result<BTreeSet<(Name, String, Digest)>> {
         let judge = self.judge()?;
-        let signed = folder::names(&judge.tree.join("signatures")).map_err(doing("read signatures/"))?;
-        let mut names: BTreeSet<Name> = signed.iter().filter_map(|flat| Name::from_flat(flat).ok()).collect();
+        let mut names = judge.trust.signed_packages().map_err(doing("read signatures/"))?;
         for snapshot in judge.history().map_err(doing("read snapshots/"))?.snapshots() {
             names.extend(snapshot.entries.iter().filter_map(|entry| entry.name.parse::<Name>().ok()));
         }
@@ -37,16 +36,12 @@ impl Gate {
             let entries = snapshots.filter_map(|snapshot| listed(snapshot, name, PLATFORM));
             let mut found: BTreeSet<_> =
                 entries.map(|e| (e.version.clone(), e.definition, e.image)).collect();
-            let directories =
-                folder::names(&judge.tree.join("signatures").join(name.flat())).unwrap_or_default();
-            for definition in directories.iter().filter_map(|hex| Digest::from_hex(hex).ok()) {
-                for signed in
-                    judge.trust.signatures(&judge.tree, name, &definition).unwrap_or_default().signed
-                {
-                    if let Statement::Reproduction(vote) = signed.statement
+            for definition in judge.trust.signed_definitions(name).unwrap_or_default() {
+                for signed in &judge.trust.signatures(name, &definition).unwrap_or_default().signed {
+                    if let Statement::Reproduction(vote) = &signed.statement
                         && (vote.definition, vote.platform.as_str()) == (definition, PLATFORM)
                     {
-                        found.insert((vote.version, definition, vote.image));
+                        found.insert((vote.version.clone(), definition, vote.image));
                     }
                 }
             }
@@ -82,7 +77,7 @@ impl Gate {
         let Some(last) = history.snapshots().rfind(|snapshot| image_in(snapshot) == Some(*image)) else {
             return;
         };
-        if let Some(number) = history.withdrawal(&judge.tree, name, platform, last.number) {
+        if let Some(number) = history.withdrawal(&judge.trust.evidence, name, platform, last.number) {
             verdict.lower(Status::Withdrawn, format!("withdrawn in snapshot {number}"));
         } else if let Some(newer) =
             history.snapshots().find(|s| s.number > last.number && image_in(s).is_some())
@@ -123,7 +118,7 @@ impl Gate {
             .is_ok_and(|newest| listed(newest, name, platform).is_some() && !lists_it(newest));
         let mut verdict =
             if is_defined && !is_superseded { judge.judge(version) } else { judge.judge_older(version) };
-        if !self.recorded.contains_key(name) {
+        if self.is_dropped(name) {
             verdict.lower(Status::Withdrawn, WITHDRAWN);
         }
         let history = judge.history().ok();
@@ -133,10 +128,10 @@ impl Gate {
             verdict.lower(Status::Refused, NEVER_LISTED);
             return verdict;
         };
-        if let Some(number) = history.withdrawal(&judge.tree, name, platform, last.number) {
+        if let Some(number) = history.withdrawal(&judge.trust.evidence, name, platform, last.number) {
             verdict.lower(Status::Withdrawn, format!("withdrawn in snapshot {number}"));
         }
-        match inputs::text(&judge.tree, &version.definition) {
+        match inputs::text(&judge.trust.evidence, &version.definition) {
             Some(text) => inherit_worst(&mut verdict, &inputs::packages(&text), |name, image| {
                 self.verdict_on(name, image)
             }),
@@ -148,8 +143,12 @@ impl Gate {
             }
         }
         if verdict.is_trusted() {
-            let why =
-                format!("replaced: it was trusted in snapshot {}, and the tree has moved on", last.number);
+            let successor = judge.snapshot().ok().and_then(|newest| listed(newest, name, platform));
+            let since = match successor.filter(|successor| successor.image != version.image) {
+                Some(successor) => format!("the current image is {}", successor.image),
+                None => "the tree has moved on".to_owned(),
+            };
+            let why = format!("replaced: it was trusted in snapshot {}, and {since}", last.number);
             verdict.lower(Status::Replaced, why);
         }
         verdict
@@ -159,9 +158,9 @@ impl Gate {
     fn is_wholly_trusted(&self, judge: &Judge, history: &History, snapshot: &Snapshot) -> bool {
         let passes = |entry: &Entry| {
             Question::about(entry, judge.now).is_some_and(|question| {
-                self.recorded.contains_key(&question.name)
+                !self.is_dropped(&question.name)
                     && history
-                        .withdrawal(&judge.tree, &question.name, &entry.platform, snapshot.number)
+                        .withdrawal(&judge.trust.evidence, &question.name, &entry.platform, snapshot.number)
                         .is_none()
                     && judge.judge_older(&question).is_trusted()
             })

@@ -47,35 +47,38 @@ impl Count<'_> {
         let (person, key) = owner.ok_or(Ignored::UnknownKey)?;
         match &one.statement {
             Statement::Reproduction(said) => {
-                self.valid(person, key, said.timestamp)?;
+                self.valid(one, person, key, said.timestamp)?;
                 self.reproduction(one, person, said)
             }
             Statement::Dispute(said) => {
-                self.valid(person, key, said.timestamp)?;
+                self.valid(one, person, key, said.timestamp)?;
                 self.dispute(one, person, said)
             }
             Statement::Settlement(said) => {
-                self.valid(person, key, said.timestamp)?;
+                self.valid(one, person, key, said.timestamp)?;
                 self.same(&said.definition, &said.platform)?;
                 needs_any(person, &[Role::Root], "root")?;
                 self.objections.settle(&person.id, said);
                 Ok(())
             }
             Statement::Maintainer(said) => {
-                self.valid(person, key, said.timestamp)?;
+                self.valid(one, person, key, said.timestamp)?;
                 self.about(&said.name, &said.definition)?;
                 needs_any(person, &[Role::Maintainer], "maintainer")?;
                 self.tally.maintainers.insert(person.id.clone());
                 Ok(())
             }
             Statement::Review(said) => {
-                self.valid(person, key, said.timestamp)?;
+                self.valid(one, person, key, said.timestamp)?;
                 self.about(&said.name, &said.definition)?;
                 needs_any(person, &[Role::Reviewer], "reviewer")?;
                 self.reviews.push((one.source.clone(), person.id.clone()));
                 Ok(())
             }
             Statement::Snapshot(_) => Err(Ignored::OtherSubject("the whole set".to_owned())),
+            Statement::Set(_) => {
+                Err(Ignored::OtherSubject("a set, which belongs in signatures/sets".to_owned()))
+            }
             Statement::Root(_) => Err(Ignored::OtherSubject("the policy".to_owned())),
         }
     }
@@ -88,7 +91,7 @@ impl Count<'_> {
         for named in &self.question.named {
             let (person, statement) = (named.person.clone(), named.statement);
             let ours = self.same(&named.definition, &named.platform).is_ok();
-            let counts = ours && self.rules.people.may_object(&person);
+            let counts = ours && self.rules.people.may_object(&person, &statement);
             if counts && !here.contains(&(person.as_str(), statement)) {
                 self.objections.raise(Objection { person, statement, said: None });
             }
@@ -96,8 +99,8 @@ impl Count<'_> {
     }
 
     /// Rule 1: the key counts, and did when it signed.
-    fn valid(&self, person: &Person, key: &Key, at: i64) -> Result<(), Ignored> {
-        if let Some(revoked) = key.revoked {
+    fn valid(&self, one: &Signed, person: &Person, key: &Key, at: i64) -> Result<(), Ignored> {
+        if let Some(revoked) = key.revoked.filter(|_| !key.covers(&one.digest)) {
             return Err(Ignored::Revoked(person.id.clone(), date::show(revoked.0)));
         }
         if at > self.question.now.saturating_add(CLOCK_SLACK) {
@@ -182,6 +185,8 @@ impl Count<'_> {
             |v: &Vote| (v.said.timestamp, Reverse((v.fingerprint.clone(), v.said.host.engine.clone())));
         let superseded = Ignored::Superseded(person.id.clone());
         match self.votes.get(&person.id) {
+            // The same vote, signed singly and in a set.
+            Some((_, kept)) if *kept == vote => Ok(()),
             Some((_, kept)) if rank(kept) >= rank(&vote) => Err(superseded),
             _ => {
                 if let Some((source, _)) = self.votes.insert(person.id.clone(), (one.source.clone(), vote)) {

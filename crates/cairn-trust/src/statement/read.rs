@@ -36,16 +36,19 @@ pub fn parse(bytes: &[u8]) -> Result<Statement> {
     if bytes.len() > MAX_SNAPSHOT_BYTES {
         return Err(StatementError::TooLong(bytes.len()));
     }
-    let value = Value::parse(bytes)?;
-    let statement = match value.get("cairn") {
-        Some(_) => cairn(&Object::exactly("", &value, &["cairn"])?)?,
-        None => Statement::Reproduction(reproduction(&value)?),
-    };
-    let may_be_long = matches!(statement, Statement::Snapshot(_) | Statement::Root(_));
+    let statement = document(&Value::parse(bytes)?)?;
+    let may_be_long = matches!(statement, Statement::Snapshot(_) | Statement::Root(_) | Statement::Set(_));
     if bytes.len() > MAX_BYTES && !may_be_long {
         return Err(StatementError::TooLong(bytes.len()));
     }
     Ok(statement)
+}
+
+fn document(value: &Value) -> Result<Statement> {
+    match value.get("cairn") {
+        Some(_) => cairn(&Object::exactly("", value, &["cairn"])?),
+        None => Ok(Statement::Reproduction(reproduction(value)?)),
+    }
 }
 
 /// An object whose members are read by name.
@@ -181,6 +184,7 @@ fn cairn(top: &Object<'_>) -> Result<Statement> {
         "settlement" => Ok(Statement::Settlement(settlement(&only(&SETTLEMENT)?)?)),
         "snapshot" => Ok(Statement::Snapshot(snapshot(&only(&SNAPSHOT)?)?)),
         "root" => Ok(Statement::Root(root(&only(&["version", "expires", "threshold", "people", "files"])?)?)),
+        "set" => Ok(Statement::Set(set(&only(&["statements"])?)?)),
         _ => Err(any.problem("type", "is no kind of statement")),
     }
 }
@@ -202,6 +206,18 @@ const DISPUTE: [&str; 11] = [
     "distribution",
     "kernel",
 ];
+
+fn set(s: &Object<'_>) -> Result<Vec<Statement>> {
+    let entries: Vec<Statement> = s.list("statements")?.iter().map(document).collect::<Result<_>>()?;
+    let names: Option<Vec<&str>> = entries.iter().map(|entry| Some(entry.set_key()?.0)).collect();
+    match names {
+        None => Err(s.problem("statements", "may hold only reproductions, proposals and reviews")),
+        Some(names) if names.is_empty() || !names.is_sorted_by(|a, b| a < b) => {
+            Err(s.problem("statements", "must be sorted by name, no two alike, at least one"))
+        }
+        Some(_) => Ok(entries),
+    }
+}
 
 fn opinion(o: &Object<'_>) -> Result<Opinion> {
     Ok(Opinion {

@@ -10,16 +10,24 @@ pub(super) const SIMPLE_SIGNING: &str = "atomic container signature";
 impl Statement {
     /// The document's bytes: one line, no line break at its end.
     pub fn to_bytes(&self) -> Vec<u8> {
+        self.document().compact().into_bytes()
+    }
+
+    fn document(&self) -> Value {
         let value = match self {
-            Statement::Reproduction(r) => return reproduction(r).compact().into_bytes(),
+            Statement::Reproduction(r) => return reproduction(r),
             Statement::Maintainer(o) => opinion("maintainer", o),
             Statement::Review(o) => opinion("review", o),
             Statement::Dispute(d) => dispute(d),
             Statement::Settlement(s) => settlement(s),
             Statement::Snapshot(s) => snapshot(s),
             Statement::Root(r) => root(r),
+            Statement::Set(entries) => Value::object([
+                ("type", "set".into()),
+                ("statements", Value::Array(entries.iter().map(Statement::document).collect())),
+            ]),
         };
-        Value::object([("cairn", value)]).compact().into_bytes()
+        Value::object([("cairn", value)])
     }
 }
 

@@ -5,19 +5,78 @@ use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
 #[derive(Debug, Args)]
+pub struct Status {
+    /// Show what a change to these packages would rebuild [default: those that have changed]
+    #[arg(value_name = "NAME")]
+    pub names: Vec<String>,
+    /// Whose commands to show [default: the person whose key is here, or everybody]
+    #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
+    pub person: Option<String>,
+}
+
+/// A publisher to judge by, instead of a clone.
+#[derive(Debug, Args)]
+pub struct Site {
+    /// A directory or URL from `cairn publish`, or a registry. Can be repeated [default: $CAIRN_IMAGES]
+    #[arg(long, value_name = "PLACE")]
+    pub from: Vec<String>,
+    /// The fingerprint of the publisher's root, instead of a clone. It is remembered for the address
+    #[arg(long, value_name = "FINGERPRINT")]
+    pub root: Option<String>,
+}
+
+#[derive(Debug, Args)]
 pub struct Verify {
-    /// Images: NAME, or NAME@sha256:…
+    /// Images: NAME, NAME@sha256:…, or either with HOST/PATH/ in front
     #[arg(value_name = "NAME[@DIGEST]")]
     pub images: Vec<String>,
+    /// Show every image of a large tree, not a summary
+    #[arg(long)]
+    pub all: bool,
+    #[command(flatten)]
+    pub site: Site,
+    /// Use the publisher's signatures as they were last downloaded
+    #[arg(long)]
+    pub offline: bool,
+}
+
+#[derive(Debug, Args)]
+pub struct Withdraw {
+    /// Every version of a package so far, or one image
+    #[arg(value_name = "NAME[@DIGEST]", required = true)]
+    pub images: Vec<String>,
+    /// What users are told
+    #[arg(long, value_name = "TEXT", default_value = "no reason was given")]
+    pub reason: String,
+    /// Take a withdrawal back. As many maintainers must do this as sign a snapshot
+    #[arg(long, conflicts_with = "reason")]
+    pub undo: bool,
+    #[command(flatten)]
+    pub signer: Signer,
+}
+
+#[derive(Debug, Args)]
+pub struct Signer {
+    /// Who signs: a name in trust/keys
+    #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
+    pub person: Option<String>,
+    /// Sign with this SSH private key
+    #[arg(long, value_name = "FILE")]
+    pub ssh_key: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
 pub struct Review {
-    /// The package: gcc, core/gcc or packages/core/gcc
-    pub name: String,
-    /// Compare with this git revision [default: the newest in which a different definition of
-    /// the package had a recorded digest]
-    #[arg(long, value_name = "REVISION")]
+    /// The package [default: all that changed since your last review]
+    pub name: Option<String>,
+    /// Who reads [default: the person whose key is here]
+    #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
+    pub person: Option<String>,
+    /// Leave out what has enough reviews already
+    #[arg(long, conflicts_with = "name")]
+    pub due: bool,
+    /// Compare with this git revision [default: your last review, or else the last recorded definition]
+    #[arg(long, value_name = "REVISION", requires = "name")]
     pub since: Option<String>,
     /// Use only sources that are in the store already
     #[arg(long)]
@@ -28,12 +87,11 @@ pub struct Review {
 pub struct Sign {
     #[command(flatten)]
     pub packages: Names,
-    /// Who signs: a folder of trust/keys
-    #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
-    pub person: Option<String>,
-    /// Sign with this SSH private key
-    #[arg(long, value_name = "FILE")]
-    pub ssh_key: Option<PathBuf>,
+    #[command(flatten)]
+    pub signer: Signer,
+    /// Sign votes or the snapshot again, however long they still last
+    #[arg(long)]
+    pub renew: bool,
     /// Also sign an in-toto link for each vote (one more signature)
     #[arg(long)]
     pub in_toto: bool,
@@ -42,18 +100,20 @@ pub struct Sign {
 }
 
 #[derive(Debug, Args)]
-#[group(multiple = false)]
 pub struct SignWhat {
-    /// Sign that you read these definitions and the changes in their sources
+    /// Vote for what this machine built (the default)
+    #[arg(long)]
+    pub vote: bool,
+    /// Sign that you read these definitions [default: all that `cairn review` showed]
     #[arg(long)]
     pub review: bool,
-    /// Sign that you propose these definitions
+    /// Sign that you propose these definitions [default: all that lack a proposal]
     #[arg(long)]
     pub propose: bool,
     /// Sign that the objections in the tree are settled and this image is right
-    #[arg(long, value_name = "DIGEST")]
+    #[arg(long, value_name = "DIGEST", conflicts_with_all = ["vote", "review", "propose", "snapshot"])]
     pub settle: Option<String>,
-    /// Sign the whole set of images in digests/
+    /// Sign the whole set of images in digests/, or renew it
     #[arg(long)]
     pub snapshot: bool,
 }
@@ -61,14 +121,45 @@ pub struct SignWhat {
 #[derive(Debug, Subcommand)]
 pub enum KeyCommand {
     /// List every key, its owner and its last day
+    #[command(after_help = "Example:
+  cairn key list")]
     List,
     /// Add a person, or a key to a person
+    #[command(after_help = "Example:
+  cairn key add dan --organisation acme --role reproducer --gpg dan@example.org")]
     Add(KeyAdd),
+    /// Extend a person's keys, and propose the next root
+    #[command(after_help = "Example:
+  cairn key renew ada")]
+    Renew {
+        #[command(flatten)]
+        keys: KeysOf,
+        /// The day from which they no longer count [default: in two years]
+        #[arg(long, value_name = "YYYY-MM-DD")]
+        not_after: Option<String>,
+    },
+    /// Somebody leaves on good terms: what they have signed stays, and nothing else counts
+    #[command(after_help = "Example:
+  cairn key retire eve")]
+    Retire(KeysOf),
+    /// A key was stolen: nothing that it signed counts any more
+    #[command(after_help = "Example:
+  cairn key revoke eve")]
+    Revoke(KeysOf),
+}
+
+#[derive(Debug, Args)]
+pub struct KeysOf {
+    /// A name in trust/keys
+    pub person: String,
+    /// Only this key [default: all of the person's keys]
+    #[arg(long, value_name = "FINGERPRINT")]
+    pub key: Option<String>,
 }
 
 #[derive(Debug, Clone, Args)]
 pub struct KeyAdd {
-    /// The folder in trust/keys: lower-case letters, digits, `-`
+    /// The name in trust/keys: lower-case letters, digits, `-`
     pub person: String,
     /// An OpenPGP key in gpg's keyring
     #[arg(long, value_name = "FINGERPRINT")]
@@ -85,28 +176,41 @@ pub struct KeyAdd {
     /// maintainer, reviewer, reproducer, root, or machine alone
     #[arg(long = "role", value_name = "ROLE")]
     pub roles: Vec<String>,
-    /// The day from which the key no longer counts
+    /// The day from which the key no longer counts [default: in two years]
     #[arg(long, value_name = "YYYY-MM-DD")]
-    pub not_after: String,
+    pub not_after: Option<String>,
 }
 
 #[derive(Debug, Subcommand)]
 pub enum PolicyCommand {
-    /// Show the policy in force, and who signed it
+    /// Show the policy in force, and its root's fingerprint
+    #[command(after_help = "Example:
+  cairn policy show")]
     Show,
-    /// Take your next step towards a team's first policy, and say who is next
+    /// Join a team, or take the next step towards a new or renewed policy
+    #[command(after_help = "Example:
+  cairn policy setup ada --organisation acme --people 3 --repository images.example.org")]
     Setup(Setup),
     /// Write the next root document for trust/ as it is now
+    #[command(after_help = "Example:
+  cairn policy propose --threshold 2")]
     Propose(PolicyPropose),
-    /// Sign the newest root document
+    /// Show what the newest root document changes, and sign it
+    #[command(after_help = "Example:
+  cairn policy sign --as ada")]
     Sign(PolicySign),
     /// Write the policy for podman, skopeo, sqv, in-toto, gpgv and ssh-keygen
+    #[command(after_help = "Examples:
+  cairn policy export out/policy
+  cairn policy export policy --from https://images.example.org --root sha256:FINGERPRINT")]
     Export {
-        /// The folder to write to
+        /// The directory to write to
         dir: PathBuf,
         /// Another registry that has the same images, as HOST/PATH. Can be given several times
         #[arg(long = "mirror", value_name = "HOST/PATH")]
         mirrors: Vec<String>,
+        #[command(flatten)]
+        site: Site,
     },
 }
 
@@ -114,9 +218,9 @@ pub enum PolicyCommand {
 pub struct Setup {
     /// What you are called in trust/keys: lower-case letters, digits, `-`
     pub person: String,
-    /// How many people the team has
-    #[arg(long, value_name = "N", default_value_t = 3, value_parser = clap::value_parser!(u32).range(2..=100))]
-    pub people: u32,
+    /// How many people the team has. Asked once and remembered; without a terminal, 3
+    #[arg(long, value_name = "N",  value_parser = clap::value_parser!(u32).range(2..=100))]
+    pub people: Option<u32>,
     /// Your organisation, in one word
     #[arg(long)]
     pub organisation: Option<String>,
@@ -126,16 +230,19 @@ pub struct Setup {
     /// Your SSH public key, if you sign with that
     #[arg(long, value_name = "FILE.pub", conflicts_with = "gpg")]
     pub ssh: Option<PathBuf>,
-    /// What the names of signed images begin with
-    #[arg(long, value_name = "HOST/PATH", default_value = "localhost/cairn")]
-    pub repository: String,
+    /// The name that images are published under. Asked once; without a terminal, localhost/cairn
+    #[arg(long, value_name = "HOST/PATH")]
+    pub repository: Option<String>,
+    /// Sign without asking
+    #[arg(long)]
+    pub yes: bool,
 }
 
 #[derive(Debug, Args)]
 pub struct PolicyPropose {
-    /// How many people with the role root must sign
+    /// How many people with the role root must sign [default: as before, or a majority]
     #[arg(long, value_name = "K")]
-    pub threshold: u32,
+    pub threshold: Option<u32>,
     /// Days until it expires
     #[arg(long, value_name = "N", default_value_t = 365)]
     pub days: u32,
@@ -143,6 +250,9 @@ pub struct PolicyPropose {
 
 #[derive(Debug, Args)]
 pub struct PolicySign {
+    /// Sign without asking
+    #[arg(long)]
+    pub yes: bool,
     /// Who signs
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
     pub person: String,
@@ -153,7 +263,7 @@ pub struct PolicySign {
 
 #[derive(Debug, Args)]
 pub struct Publish {
-    /// The folder; what has not changed in it stays as it is
+    /// The directory; what has not changed in it stays as it is
     pub dir: PathBuf,
     #[command(flatten)]
     pub packages: Names,
@@ -175,12 +285,14 @@ pub struct Push {
 
 #[derive(Debug, Args)]
 pub struct Pull {
-    /// Packages: gcc, core/gcc or packages/core/gcc
+    /// Packages: gcc, core/gcc or HOST/PATH/core/gcc, each with @sha256:… if you like
     #[arg(value_name = "NAME", required = true)]
     pub names: Vec<String>,
-    /// A folder or address that `cairn publish` filled. Can be given several times
-    #[arg(long, value_name = "PLACE", env = "CAIRN_IMAGES", hide_env_values = true, required = true)]
-    pub from: Vec<String>,
+    #[command(flatten)]
+    pub site: Site,
+    /// Also write the images to a file for docker load; - is standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub output: Option<PathBuf>,
     /// Accept missing signatures, but never an objection, an expired snapshot or a rollback
     #[arg(long)]
     pub unvouched: bool,

@@ -1,9 +1,9 @@
-//! `cairn publish DIR`: finished images for others, as files that any web server hands out.
+//! `cairn publish DIR`: finished images for others, as files that any web server can serve.
 
 use crate::args::{Global, How, Names, Publish};
 use crate::commands::fetch::needed;
 use crate::commands::seeds;
-use crate::commands::trust::Context;
+use crate::commands::trust::{Context, warn_of_expiry};
 use crate::error::{Failure, Result};
 use crate::output::{Output, count, size};
 use crate::session;
@@ -11,6 +11,7 @@ use cairn_build::Engine;
 use cairn_core::tree::Name;
 use cairn_publish::outgoing::{self, Selection};
 use cairn_publish::publish::{self, Request};
+use cairn_publish::receipt::Receipt;
 use cairn_publish::repository::Repository;
 use cairn_trust::gate::{Gate, NO_SIGNERS};
 
@@ -20,6 +21,7 @@ pub fn run(global: &Global, args: &Publish, output: Output) -> Result<()> {
     let engine = session::engine(global, &How::default(), false, output)?;
     let context = Context::open(global)?;
     let gate = context.gate()?;
+    gate.judge_all();
     let selection = select(&engine, &gate, &args.packages, output)?;
     // An existing directory is brought up to date even if nothing new goes into it.
     if selection.outgoing.is_empty() && !args.dir.join("blobs").exists() {
@@ -40,6 +42,16 @@ pub fn run(global: &Global, args: &Publish, output: Output) -> Result<()> {
         report: &output,
     };
     let summary = publish::run(&args.dir, &request)?;
+    if let Ok(judge) = gate.judge() {
+        Receipt::write(&context.store, request.root, &gate, &args.dir, summary.is_complete)?;
+        let signed = &judge.trust.policy.repository;
+        match summary.repository.as_str() {
+"" => output.warn(&format!("the pages name no address; the votes are for --repository {signed}")),
+place if place != signed => output.warn(&format!("the votes are for {signed}, not {place}: podman accepts the images by version or digest, but not as latest")),
+_ => {}
+}
+        warn_of_expiry(&gate, output);
+    }
     let dir = args.dir.display();
     output.note(&format!("{dir}: {}, {} to fetch", count(summary.images, "image"), size(summary.packed)));
     if summary.absent_sources > 0 {

@@ -1,5 +1,7 @@
 //! `cairn sign`, `verify`, `policy`, `key` and `pull`, and what they all begin with.
 
+mod ask;
+mod authority;
 mod from_layout;
 mod key;
 mod policy;
@@ -7,22 +9,27 @@ mod pull;
 mod receive;
 mod setup;
 mod sign;
+pub mod summary;
 mod verify;
 
 pub use from_layout::finished;
 pub use key::run as key;
 pub use policy::run as policy;
 pub use pull::run as pull;
-pub use sign::run as sign;
+pub use sign::{run as sign, withdraw};
 pub use verify::run as verify;
 
 use crate::args::Global;
 use crate::error::{Failure, Result, doing};
+use crate::output::Output;
 use crate::project::{self, Project};
 use crate::session;
 use cairn_core::digests::Digests;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
+use cairn_sign::policy::Proposal;
+use cairn_sign::signer::local_person;
+use cairn_trust::expiry;
 use cairn_trust::folder::Trust;
 use cairn_trust::gate::Gate;
 use cairn_trust::trust_state::StateFile;
@@ -53,7 +60,7 @@ impl Context {
         Gate::open(&self.project.root, &self.tree, &self.digests, &self.state, now()?)
     }
 
-    fn names(&self, texts: &[String]) -> Result<Vec<Name>> {
+    pub fn names(&self, texts: &[String]) -> Result<Vec<Name>> {
         texts.iter().map(|text| session::find(&self.tree, text)).collect()
     }
 }
@@ -85,4 +92,25 @@ fn now() -> Result<i64> {
 /// The trusted files, for commands that read no package.
 fn load(global: &Global, project: &Project) -> Result<Trust> {
     state_file(global, &project::store(global)?).load_trust(&project.root, now()?)
+}
+
+/// The files below `trust/`, whether or not a root in force lists them.
+pub fn proposal(global: &Global, project: &Project) -> Result<Proposal> {
+    Proposal::read(&project.root, state_file(global, &project::store(global)?).read()?.root, now()?)
+}
+
+/// `--as`, or the person whose key is on this machine.
+pub fn reader(gate: &Gate, given: Option<&str>) -> Result<Option<String>> {
+    let Ok(judge) = gate.judge() else { return Ok(None) };
+    match given {
+        Some(id) => sign::person(&judge.trust, id).map(|person| Some(person.id.clone())),
+        None => Ok(local_person(&judge.trust, judge.now).map(|person| person.id.clone())),
+    }
+}
+
+/// Warns of all that is due for renewal and has not expired yet.
+pub fn warn_of_expiry(gate: &Gate, output: Output) {
+    for deadline in expiry::all(gate).iter().filter(|deadline| deadline.is_due && deadline.days_left >= 0) {
+        output.warn(&format!("{deadline}; cairn status tells the team how to renew it"));
+    }
 }

@@ -1,123 +1,169 @@
-//! `cairn policy setup NAME`: a team's first policy. Everybody types the same line until it is in force;
-//! each time it takes the step that is due, and says who is next.
+//! `cairn policy setup NAME`. Everybody types the same line until the policy is in force; each time it takes the
+//! step that is due, and says who is next.
 
-use super::{load, now};
+use super::ask::{ask, confirm};
+use super::{load, now, proposal};
 use crate::args::{Global, Setup};
 use crate::error::{Failure, Result, doing};
 use crate::output::Output;
 use crate::project::Project;
-use cairn_core::atomic::write_whole;
-use cairn_sign::key::{self, NewKey, own_key};
-use cairn_sign::policy::{self, first_policy, has_signed, is_current};
-use cairn_trust::date::{self, DAY};
-use cairn_trust::folder::{TrustFiles, read_root, root_versions};
+use cairn_publish::repository::Repository;
+use cairn_sign::ceremony::{self, Answers, DEFAULT_PEOPLE, DEFAULT_REPOSITORY};
+use cairn_sign::key::{Addition, NewKey, Owner};
+use cairn_sign::policy::{Proposal, ROOT_DAYS};
+use cairn_trust::expiry::NOTICE;
+use cairn_trust::folder::{Evidence, TrustFiles};
 use cairn_trust::people::{People, Role};
-use cairn_trust::policy::Policy;
-use std::collections::BTreeSet;
-use std::io::{self, IsTerminal, Write};
-
-/// After that somebody has to look at the list of people anyway.
-const KEY_DAYS: i64 = 2 * 365;
 
 pub fn run(global: &Global, project: &Project, args: &Setup, output: Output) -> Result<()> {
-    let me = &args.person;
-    if !project.root.join("trust/keys").join(me).join("person.toml").exists() {
-        join(project, args, output)?;
+    let has = |path: &str| project.root.join(path).exists();
+    let answers = (!has("trust/root")).then(|| answers(project, args)).transpose()?;
+    join(project, args, output)?;
+    if let Some(answers) = answers {
+        answers.write(&project.root)?;
+        let people = people(project)?;
+        let joined: Vec<&str> = people.with(Role::Root).map(|person| person.id.as_str()).collect();
+        let size = answers.people.unwrap_or(DEFAULT_PEOPLE);
+        if joined.len() < size as usize {
+            println!("{} of {size} people have joined: {}", joined.len(), joined.join(", "));
+            pass_on(output);
+            return Ok(());
+        }
+        if !has("trust/policy.toml") {
+            if answers.repository.is_none() {
+                output.warn(&format!("nobody gave --repository, so votes will name {DEFAULT_REPOSITORY}; changing that later voids them"));
+            }
+            ceremony::write_policy(
+                &project.root,
+                answers.repository.as_deref().unwrap_or(DEFAULT_REPOSITORY),
+                &people,
+            )?;
+        }
     }
-    let files = TrustFiles::read(&project.root).map_err(doing("read trust/"))?;
-    let people = files.people().map_err(doing("use trust/"))?;
-    let joined: Vec<&str> = people.with(Role::Root).map(|person| person.id.as_str()).collect();
-    if joined.len() < args.people as usize {
-        println!("{} of {} people have joined: {}", joined.len(), args.people, joined.join(", "));
-        return pass_on(output);
+    sign(project, &proposal(global, project)?, args)?;
+    Answers::forget(&project.root);
+    conclude(global, project, args, output)
+}
+
+/// Options, else what the first participant answered, else new answers.
+fn answers(project: &Project, args: &Setup) -> Result<Answers> {
+    let kept = Answers::read(&project.root)?;
+    let (mut people, mut repository) =
+        (args.people.or(kept.people), args.repository.clone().or(kept.repository));
+    if people.is_none()
+        && let Some(answer) = ask(&format!("How many people are in the team? [{DEFAULT_PEOPLE}]"))?
+    {
+        let size = if answer.is_empty() { Some(DEFAULT_PEOPLE) } else { answer.parse().ok() };
+        people = Some(
+            size.filter(|size| (2..=100).contains(size))
+                .ok_or_else(|| Failure::usage("a team has 2 to 100 people"))?,
+        );
     }
-    let mut versions = root_versions(&project.root).map_err(doing("read trust/root"))?;
-    if !is_current(&project.root, &files, versions.last().copied())? {
-        propose(project, args, &people, versions.last().copied(), output)?;
-        versions = root_versions(&project.root).map_err(doing("read trust/root"))?;
+    if repository.is_none() && !project.root.join("trust/policy.toml").exists() {
+        let answer =
+            ask(&format!("Under which name will images be published (HOST/PATH)? [{DEFAULT_REPOSITORY}]"))?;
+        repository = answer.map(|name| if name.is_empty() { DEFAULT_REPOSITORY.to_owned() } else { name });
     }
-    let newest = versions.last().copied().unwrap_or(1);
-    if !has_signed(&project.root, newest, me)? {
-        policy::sign(&project.root, me, None, now()?, &output.silent())?;
-        println!("{me} signed root {newest}");
+    let invalid = |why: Failure| Failure {
+        hints: why.hints,
+        ..Failure::usage("this would not be a valid policy").cause(why.what)
+    };
+    let repository = repository.as_deref().map(Repository::parse).transpose().map_err(invalid)?;
+    Ok(Answers { people, repository: repository.map(|repository| repository.place) })
+}
+
+fn people(project: &Project) -> Result<People> {
+    TrustFiles::read(&Evidence::tree(&project.root))
+        .and_then(|files| files.people())
+        .map_err(doing("use trust/"))
+}
+
+/// Adds the person, or a key that they name and do not have yet.
+fn join(project: &Project, args: &Setup, output: Output) -> Result<()> {
+    let people = people(project)?;
+    let me = people.get(&args.person);
+    let key = match (&args.gpg, &args.ssh) {
+        (None, None) if me.is_some() => return Ok(()),
+        (None, None) => NewKey::own()?,
+        (gpg, ssh) => NewKey::named(gpg.as_deref(), ssh.as_deref())?,
+    };
+    if me.is_some_and(|me| me.keys.iter().any(|listed| listed.fingerprint == key.fingerprint)) {
+        return Ok(());
     }
-    if let Err(failure) = load(global, project) {
-        output.note(&format!("Not in force yet: {}", failure.causes.join("; ")));
-        return pass_on(output);
+    let mut organisation = args.organisation.clone();
+    if organisation.is_none() && me.is_none() {
+        let missing = || Failure::usage("which organisation do you belong to?").hint("--organisation NAME");
+        organisation = Some(ask("Your organisation, in one word:")?.ok_or_else(missing)?);
     }
-    println!("root {newest} is in force for {}", joined.join(", "));
-    output.note("Commit trust/. Then build, and vouch for what you built:");
-    output.note(&format!("    cairn build core/zlib && cairn sign --as {me}"));
-    output.note(
-        "An image, and each one below it, also needs a proposal, another person's review and a snapshot:",
-    );
-    output.note("    cairn sign --propose NAME;  cairn sign --review NAME;  cairn sign --snapshot");
+    let roles = ["maintainer", "reviewer", "reproducer", "root"].map(str::to_owned).to_vec();
+    let owner = Owner { person: args.person.clone(), name: None, organisation, roles };
+    let addition =
+        Addition::check(&project.root, &owner, &key, None, ceremony::algorithms(), now()?, &output)?;
+    addition.prove()?;
+    addition.write().map(drop)
+}
+
+/// Signs the root that is collecting signatures, or a new one if `trust/` has changed or the root is about to expire.
+fn sign(project: &Project, proposal: &Proposal, args: &Setup) -> Result<()> {
+    let (me, soon) = (&args.person, now()? + NOTICE);
+    let existing = proposal.current().filter(|root| proposal.is_pending() || root.expires > soon);
+    if existing.is_some_and(|root| {
+        !proposal.is_pending() && root.version > 1 || !proposal.awaited(root).contains(me)
+    }) {
+        return Ok(());
+    }
+    let root = existing.map_or_else(|| proposal.draft(None, ROOT_DAYS), |root| Ok(root.clone()))?;
+    if !confirm(project, proposal, &root, args.yes)?
+        && !proposal.is_first_ceremony()
+        && proposal.changes_trust(&root)
+    {
+        return Err(Failure::usage(
+            "trust/ has changed, and there is no terminal to confirm that; nothing was signed",
+        )
+        .hint(format!("read the changes above, then: cairn policy setup {me} --yes")));
+    }
+    if existing.is_none() {
+        proposal.propose(&root)?;
+        println!("root {}", root.version);
+    }
+    proposal.sign(&root, proposal.person(me)?, args.ssh.as_deref())?;
+    println!("{me} signed root {}", root.version);
     Ok(())
 }
 
-fn pass_on(output: Output) -> Result<()> {
+fn conclude(global: &Global, project: &Project, args: &Setup, output: Output) -> Result<()> {
+    let proposal = proposal(global, project)?;
+    let (root, repository) = (proposal.to_sign()?, &proposal.policy.repository);
+    if args
+        .repository
+        .as_deref()
+        .is_some_and(|given| Repository::parse(given).is_ok_and(|given| given.place != *repository))
+    {
+        output.warn(&format!("--repository has no effect: trust/policy.toml names {repository}"));
+    }
+    let awaited = proposal.awaited(root);
+    if proposal.is_pending() && !awaited.is_empty() {
+        output.note(&format!(
+            "Root {} is not in force yet. These people have not signed it: {}",
+            root.version,
+            awaited.join(", ")
+        ));
+        pass_on(output);
+        return Ok(());
+    }
+    let trust = load(global, project)?;
+
+    let roots: Vec<&str> = trust.root.people.iter().map(|(person, _)| person.as_str()).collect();
+    println!("root {} is in force for {}", trust.root.version, roots.join(", "));
+    output.note(&format!("Users need its fingerprint: {}", trust.known.digest));
+    output.note(
+        "Commit trust/. Each image needs a proposal, a review, votes and a snapshot. To see what is next:",
+    );
+    output.note(&format!("    cairn status --as {}", args.person));
+    Ok(())
+}
+
+fn pass_on(output: Output) {
     output.note("Commit and push trust/. Then each of the others pulls, and types:");
     output.note("    cairn policy setup NAME");
-    Ok(())
-}
-
-/// The next root document: most of the people must agree to the one after it.
-fn propose(
-    project: &Project,
-    args: &Setup,
-    people: &People,
-    last: Option<i64>,
-    output: Output,
-) -> Result<()> {
-    let path = project.root.join("trust/policy.toml");
-    if !path.exists() {
-        let organisations: BTreeSet<&str> =
-            people.iter().map(|person| person.organisation.as_str()).collect();
-        let text = first_policy(&args.repository, organisations.len());
-        // What could not be loaded again is not written.
-        Policy::parse(&text, people)
-            .map_err(|e| Failure::usage("this would not be a valid policy").because(&e))?;
-        write_whole(&path, text.as_bytes())?;
-    }
-    let before = last.and_then(|version| read_root(&project.root, version).ok());
-    let threshold = match before {
-        Some((root, _)) => u32::try_from(root.threshold).unwrap_or(u32::MAX),
-        None => args.people / 2 + 1,
-    };
-    println!("root {}", policy::propose(&project.root, threshold, 365, now()?, &output.silent())?);
-    Ok(())
-}
-
-/// Writes the person's public key and roles.
-fn join(project: &Project, args: &Setup, output: Output) -> Result<()> {
-    let (gpg, ssh) = match (&args.gpg, &args.ssh) {
-        (None, None) => own_key()?,
-        given => (given.0.clone(), given.1.clone()),
-    };
-    let organisation = match &args.organisation {
-        Some(organisation) => organisation.clone(),
-        None => ask("Your organisation, in one word (its people count as one): ")?,
-    };
-    let roles = ["maintainer", "reviewer", "reproducer", "root"].map(str::to_owned).to_vec();
-    let key = NewKey {
-        person: args.person.clone(),
-        gpg,
-        ssh,
-        name: None,
-        organisation: Some(organisation),
-        roles,
-        not_after: date::show(now()? + KEY_DAYS * DAY),
-    };
-    key::add(&project.root, &key, now()?, &output.silent())
-}
-
-fn ask(question: &str) -> Result<String> {
-    if !io::stdin().is_terminal() {
-        return Err(Failure::usage("which organisation do you belong to?").hint("--organisation NAME"));
-    }
-    eprint!("{question}");
-    io::stderr().flush().map_err(doing("ask"))?;
-    let mut line = String::new();
-    io::stdin().read_line(&mut line).map_err(doing("read the answer"))?;
-    Ok(line.trim().to_owned())
 }

@@ -1,85 +1,158 @@
-//! `cairn sign`: votes, reviews, proposals, settlements and snapshots.
-//!
-//! Without a name it signs what this machine itself built: for each package, the record
-//! of the local build is compared with `digests/`. Equal is a vote; different is a
-//! dispute *and* a vote for the other image. What was downloaded is never signed.
+//! `cairn sign` and `cairn withdraw`. With names, each statement gets its own signature. Without, all that is new
+//! goes into one set of each kind.
 
-use super::{Context, now};
-use crate::args::{Global, Sign, SignWhat};
+use super::{Context, warn_of_expiry};
+use crate::args::{self, Global, Sign, SignWhat, Withdraw};
 use crate::error::{Failure, Result};
-use crate::output::Output;
+use crate::names;
+use crate::output::{Output, count};
+use cairn_core::text::visible_line;
 use cairn_sign::session::Session;
 use cairn_sign::signer::Signer;
+use cairn_sign::snapshot;
 use cairn_trust::folder::Trust;
+use cairn_trust::near_miss;
 use cairn_trust::people::Person;
+use cairn_trust::reference::Reference;
 use cairn_trust::subject::{self, Subject};
 
 pub fn run(global: &Global, args: &Sign, output: Output) -> Result<()> {
+    let (context, what) = (Context::open(global)?, &args.what);
+    let votes = what.vote || !(what.review || what.propose || what.snapshot || what.settle.is_some());
+    with_session(&context, &args.signer, output, |session| {
+        (session.in_toto, session.renew) = (args.in_toto, args.renew);
+        let names = context.names(&args.packages.names)?;
+        if names.is_empty() {
+            sign_sets(session, what, votes)?;
+        } else {
+            for subject in &subject::chosen(session.gate.subjects(), &names)? {
+                sign_one(session, subject, what, votes)?;
+            }
+            if session.written == 0 && !what.snapshot {
+                return Err(nothing_built());
+            }
+        }
+        if what.snapshot {
+            println!("{}", session.snapshot(context.state.read()?)?);
+        } else {
+            warn_of_expiry(session.gate, output);
+        }
+        Ok(())
+    })
+}
+
+pub fn withdraw(global: &Global, args: &Withdraw, output: Output) -> Result<()> {
     let context = Context::open(global)?;
-    let (root, now) = (&context.project.root, now()?);
+    with_session(&context, &args.signer, output, |session| {
+        let mut images = Vec::new();
+        for text in &args.images {
+            let Reference { repository, tag: None, digest } = Reference::parse(text)? else {
+                return Err(Failure::usage("a tag can move").hint("name the image as NAME@sha256:…"));
+            };
+            let name = names::find(&context.tree, &repository)
+                .or_else(|unknown| repository.parse().map_err(|_| unknown))?;
+            images.extend(snapshot::versions(session.gate, &name, digest)?);
+        }
+        let reason = (!args.undo).then(|| visible_line(&args.reason));
+        println!("{}", session.withdraw(&images, reason.as_deref(), context.state.read()?)?);
+        if !args.undo {
+            output.note(
+                "This counts at once, also for everything built from it. Users learn it when you publish.",
+            );
+        }
+        Ok(())
+    })
+}
+
+fn with_session(
+    context: &Context,
+    args: &args::Signer,
+    output: Output,
+    sign: impl FnOnce(&mut Session<'_>) -> Result<()>,
+) -> Result<()> {
     let gate = context.gate()?;
-    let trust = &gate.judge()?.trust;
-    let person = person(trust, args)?;
+    let (trust, now) = gate.judge().map(|judge| (&judge.trust, judge.now))?;
+    let nobody = || Failure::usage("who signs?").hint("add --as PERSON, or set CAIRN_PERSON; cairn key list");
+    let person = person(trust, args.person.as_deref().ok_or_else(nobody)?)?;
     let signed = |subject: &Subject, kind: &str| {
         if !output.json {
             println!("{} {kind} {}", subject.name, person.id);
         }
+        for file in near_miss::litter(&context.tree.packages[&subject.name]) {
+            output.warn(&format!(
+                "packages/{}/{file} is part of what you signed; if others lack it, remove it and sign again",
+                subject.name
+            ));
+        }
     };
     let mut session = Session {
-        root,
+        tree: &context.tree,
         trust,
         store: &context.store,
-        signer: Signer::find(person, args.ssh_key.as_deref(), &root.join("trust"), &trust.policy, now)?,
+        signer: Signer::find(trust, person, args.ssh_key.as_deref(), now)?,
         output: &output,
         signed: &signed,
         gate: &gate,
         sound_inputs: Default::default(),
         now,
-        in_toto: args.in_toto,
+        in_toto: false,
+        renew: false,
         written: 0,
     };
-    let names = context.names(&args.packages.names)?;
-    if args.what.snapshot {
-        println!("{}", session.snapshot(&context.tree, context.state.read()?)?);
-    } else {
-        for subject in &subject::chosen(gate.subjects(), &names)? {
-            sign(&mut session, subject, &args.what, !names.is_empty())?;
-        }
-    }
-    if session.written == 0 {
-        return Err(Failure::failed("there is nothing to sign")
-            .cause("no package with a recorded digest was built on this machine from its current definition")
-            .hint("cairn reproduce   or   cairn build --no-cache NAME"));
-    }
-    let (count, who) = (session.written, &person.id);
-    output.note(&format!("{count} signatures by {who} written: commit signatures/ and snapshots/"));
+    sign(&mut session)?;
+    output.note(&match session.written {
+        0 => format!("There is nothing new for {} to sign.", person.id),
+        written => format!(
+            "{} by {} written: commit signatures/ and snapshots/",
+            count(written, "signature"),
+            person.id
+        ),
+    });
     Ok(())
 }
 
-fn sign(session: &mut Session<'_>, subject: &Subject, what: &SignWhat, named: bool) -> Result<()> {
-    match &what.settle {
-        None if !what.review && !what.propose => session.vote(subject, named),
-        _ if !named => {
-            Err(Failure::usage("name the packages that this is about").hint("cairn sign --review NAME…"))
-        }
-        Some(image) => session.settle(subject, image),
-        None if what.review => session.review(subject),
-        None => session.propose(subject),
+fn sign_sets(session: &mut Session<'_>, what: &SignWhat, votes: bool) -> Result<()> {
+    if what.settle.is_some() {
+        return Err(
+            Failure::usage("name the package that this is about").hint("cairn sign --settle DIGEST NAME")
+        );
     }
+    if what.propose {
+        session.propose_all()?;
+    }
+    if what.review && session.review_all()? > 0 && session.written == 0 {
+        let me = &session.signer.person.id;
+        return Err(Failure::usage("cairn review has shown nothing that you could sign")
+            .hint(format!("cairn review --as {me}")));
+    }
+    if votes && session.vote_all()? == 0 && session.written == 0 {
+        return Err(nothing_built());
+    }
+    Ok(())
 }
 
-/// `--as`, or the only person who can sign here.
-fn person<'a>(trust: &'a Trust, args: &Sign) -> Result<&'a Person> {
-    let known = |id: &str| {
-        trust.people.get(id).ok_or_else(|| {
-            Failure::usage(format!("nobody in trust/keys is called {id}")).hint("cairn key list")
-        })
-    };
-    match &args.person {
-        Some(id) => known(id),
-        None => {
-            Err(Failure::usage("who signs?")
-                .hint("cairn sign --as PERSON, or set CAIRN_PERSON; cairn key list"))
+fn sign_one(session: &mut Session<'_>, subject: &Subject, what: &SignWhat, votes: bool) -> Result<()> {
+    match &what.settle {
+        Some(image) => session.settle(subject, image)?,
+        None if what.propose && what.review => {
+            return Err(Failure::usage("whoever proposes a package cannot review it"));
         }
+        None if what.propose => session.propose(subject)?,
+        None if what.review => session.review(subject)?,
+        None => {}
     }
+    if votes { session.vote(subject) } else { Ok(()) }
+}
+
+fn nothing_built() -> Failure {
+    Failure::failed("there is nothing to sign")
+        .cause("no package with a recorded digest was built on this machine from its current definition")
+        .hint("cairn reproduce   or   cairn build --no-cache NAME")
+}
+
+pub fn person<'a>(trust: &'a Trust, id: &str) -> Result<&'a Person> {
+    trust
+        .people
+        .get(id)
+        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")).hint("cairn key list"))
 }

@@ -1,20 +1,27 @@
 //! `cairn verify`: shows the gate's verdict, and hashes every byte of the image that is here.
 
-use super::Context;
+use super::authority::{Authority, Purpose};
+use super::summary::{Change, abridge, totals};
+use super::warn_of_expiry;
 use crate::args::{Global, Verify};
 use crate::error::{Failure, Kind, Result};
 use crate::output::{Output, print_json};
-use crate::session;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::text::visible_line;
 use cairn_core::tree::Name;
-use cairn_trust::gate::Gate;
 use cairn_trust::quorum::Tally;
+use cairn_trust::reference::Reference;
 use cairn_trust::verdict::{Status, Verdict};
 use cairn_trust::{date, near_miss, subject};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+
+/// A whole tree with more images than this is summed up.
+const MOST_IN_FULL: usize = 6;
+
+/// So many images get a line in a summary.
+const MOST_LINES: usize = 10;
 
 /// What is printed of one image.
 struct Answer {
@@ -27,64 +34,107 @@ struct Answer {
 }
 
 pub fn run(global: &Global, args: &Verify, output: Output) -> Result<()> {
-    let context = Context::open(global)?;
-    let gate = context.gate()?;
-    gate.judge()?;
-    let wanted = wanted(&context, &gate, args)?;
-    if wanted.is_empty() {
-        return Err(Failure::failed("digests/ records no image").hint("cairn build --update"));
-    }
+    let purpose = if args.offline { Purpose::CheckOffline } else { Purpose::Check };
     let mut refused = Vec::new();
-    for (name, pinned) in wanted {
-        let answer = answer(&context, &gate, name, pinned);
-        if output.json {
-            print_json(&json(&answer));
-        } else {
-            show(&answer);
+    Authority::for_each(global, &args.site, &args.images, purpose, output, |authority, images| {
+        let wanted = wanted(authority, images)?;
+        let is_summary = images.is_empty() && wanted.len() > MOST_IN_FULL && !args.all && !output.json;
+        let mut answers = Vec::new();
+        for (name, pinned) in wanted {
+            let answer = answer(authority, name, pinned, !is_summary);
+            refused.extend(answer.outcome.is_err().then(|| answer.name.clone()));
+            if is_summary {
+                answers.push(answer);
+            } else if output.json {
+                print_json(&json(&answer));
+            } else {
+                show(&answer);
+            }
         }
-        if answer.outcome.is_err() {
-            refused.push(answer.name.to_string());
+        if is_summary {
+            sum_up(answers);
         }
-    }
+        if let Some(tree) =
+            authority.tree.as_ref().filter(|_| images.is_empty() && !refused.is_empty() && !output.json)
+        {
+            let change = Change::find(global, &authority.gate, tree, &authority.store, Vec::new())?;
+            change.iter().flat_map(Change::lines).for_each(|line| output.note(&line));
+        }
+        warn_of_expiry(&authority.gate, output);
+        Ok(())
+    })?;
     if refused.is_empty() {
         return Ok(());
     }
-    Err(Failure::new(Kind::Untrusted, format!("not trusted: {}", refused.join(", ")))
-        .hint("the reasons stand above; docs/trust.md explains each"))
+    let most = if output.json { usize::MAX } else { MOST_IN_FULL };
+    Err(Failure::new(Kind::Untrusted, format!("not trusted: {}", abridge(&refused, most)))
+        .hint("cairn status    # in the team's clone, says what is due and from whom"))
 }
 
-/// `NAME`, `NAME@sha256:…`, or everything that has a digest; in build order.
-fn wanted(context: &Context, gate: &Gate, args: &Verify) -> Result<Vec<(Name, Option<Digest>)>> {
-    let mut asked = BTreeSet::new();
-    for text in &args.images {
-        asked.insert(match text.split_once('@') {
-            None => (session::find(&context.tree, text)?, None),
-            Some((name, digest)) => {
-                let digest: Digest = digest.parse().map_err(|e| Failure::usage(format!("{digest}: {e}")))?;
-                // A pinned image may be of a package that the tree no longer has.
-                let found = session::find(&context.tree, name)
-                    .or_else(|unknown| name.parse::<Name>().map_err(|_| unknown));
-                (found?, Some(digest))
-            }
-        });
+/// The images at fault come first, the worst of them before the others.
+fn sum_up(mut answers: Vec<Answer>) {
+    answers.sort_by_key(|answer| {
+        (answer.outcome.is_ok(), answer.verdict.is_inherited(), std::cmp::Reverse(answer.status()))
+    });
+    for answer in answers.iter().take(MOST_LINES) {
+        println!("{}", answer.headline());
+        if let Err(reasons) = &answer.outcome {
+            println!("  {}", visible_line(abridge(reasons, 3)));
+        }
     }
-    if args.images.is_empty() {
+    if answers.len() > MOST_LINES {
+        println!("and {} more: cairn verify --all", answers.len() - MOST_LINES);
+    }
+    println!("{}", totals(answers.iter().map(Answer::status)));
+}
+
+impl Answer {
+    fn status(&self) -> Status {
+        let is_damaged = self.verdict.is_trusted() && self.outcome.is_err();
+        if is_damaged { Status::Refused } else { self.verdict.status() }
+    }
+
+    fn headline(&self) -> String {
+        let image = self.image.map_or("no image".to_owned(), |digest| digest.to_string());
+        format!("{} {} {image}", if self.outcome.is_ok() { "trusted" } else { "NOT TRUSTED" }, self.name)
+    }
+}
+
+/// What was named, or everything that has a digest; in build order.
+fn wanted(authority: &Authority, images: &[Reference]) -> Result<Vec<(Name, Option<Digest>)>> {
+    let gate = &authority.gate;
+    gate.judge()?;
+    let mut asked: BTreeSet<_> =
+        images.iter().map(|image| Ok((authority.name(image)?, image.digest))).collect::<Result<_>>()?;
+    if images.is_empty() {
+        if gate.recorded().is_empty() {
+            return Err(match authority.tree {
+                Some(_) => Failure::failed("digests/ records no image").hint("cairn build --update"),
+                None => Failure::new(Kind::Untrusted, "the publisher has no snapshot that lists an image"),
+            });
+        }
+        gate.judge_all();
         asked.extend(gate.recorded().keys().map(|name| (name.clone(), None)));
     }
     let mut asked: Vec<_> = asked.into_iter().collect();
-    asked.sort_by_cached_key(|(name, _)| gate.subjects().iter().position(|subject| subject.name == *name));
+    let places: BTreeMap<&Name, usize> =
+        gate.subjects().iter().map(|subject| &subject.name).zip(0..).collect();
+    asked.sort_by_key(|(name, _)| places.get(name).copied());
     Ok(asked)
 }
 
-fn answer(context: &Context, gate: &Gate, name: Name, pinned: Option<Digest>) -> Answer {
+fn answer(authority: &Authority, name: Name, pinned: Option<Digest>, in_full: bool) -> Answer {
+    let gate = &authority.gate;
     let verdict = pinned.map_or_else(|| gate.verdict(&name), |image| gate.verdict_on(&name, image));
     let (image, subject) = (pinned.or(gate.recorded().get(&name).copied()), gate.subject(&name));
     let outcome = match image.filter(|_| verdict.is_trusted()) {
-        Some(image) => subject::rehash(&context.store, image).map_err(|damage| damage.causes),
+        Some(image) => subject::rehash(&authority.store, image).map_err(|damage| damage.causes),
+        None if !in_full => Err(verdict.reasons.clone()),
         None => {
             let current = subject.filter(|subject| subject.image == image);
-            let why =
-                current.and_then(|s| near_miss::why(&context.project.root, &context.tree.packages[&name], s));
+            let why = current.and_then(|s| {
+                near_miss::why(&gate.judge().ok()?.trust, &authority.tree.as_ref()?.packages[&name], s)
+            });
             Err(why.iter().chain(&verdict.reasons).chain(&verdict.ignored).cloned().collect())
         }
     };
@@ -92,10 +142,9 @@ fn answer(context: &Context, gate: &Gate, name: Name, pinned: Option<Digest>) ->
 }
 
 fn show(answer: &Answer) {
-    let image = answer.image.map_or("no image".to_owned(), |d| d.to_string());
+    println!("{}", answer.headline());
     match &answer.outcome {
         Ok(here) => {
-            println!("trusted {} {image}", answer.name);
             people(&answer.verdict.tally);
             println!(
                 "  {}",
@@ -103,7 +152,6 @@ fn show(answer: &Answer) {
             );
         }
         Err(reasons) => {
-            println!("NOT TRUSTED {} {image}", answer.name);
             reasons.iter().for_each(|reason| println!("  {}", visible_line(reason)));
         }
     }
@@ -133,14 +181,12 @@ fn people(tally: &Tally) {
 
 fn json(answer: &Answer) -> Value {
     let digest = |digest: Option<Digest>| digest.map_or(Value::Null, |d| d.to_string().into());
-    let is_damaged = answer.verdict.is_trusted() && answer.outcome.is_err();
-    let status = if is_damaged { Status::Refused } else { answer.verdict.status() };
     let mut members = vec![
         ("package", Value::from(answer.name.as_str())),
         ("image", digest(answer.image)),
         ("definition", digest(answer.definition)),
         ("trusted", Value::Bool(answer.outcome.is_ok())),
-        ("verdict", status.name().into()),
+        ("verdict", answer.status().name().into()),
     ];
     match &answer.outcome {
         Ok(here) => {

@@ -1,0 +1,110 @@
+//! A package's files beside those of a definition that the reviewer has signed. That definition's hashes decide
+//! what has changed; git only supplies the old texts.
+
+use super::Report;
+use super::history::{earlier, sources_of};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::plan::Source;
+use cairn_core::store::Store;
+use cairn_core::text::is_text;
+use cairn_core::tree::{FileKind, Package, RECIPE};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+/// Shows each file that differs from `old`, the text of an earlier definition digest: as a diff if git has the
+/// old version, otherwise whole. With an empty `old` that is every file. Gives the sources of `old`.
+pub fn show(
+    out: Report<'_>,
+    store: &Store,
+    root: &Path,
+    package: &Package,
+    old: &str,
+) -> Result<BTreeMap<Digest, Source>> {
+    let mut before: BTreeMap<&str, (&str, Option<Digest>)> = old.lines().filter_map(entry).collect();
+    let mut sources = package.needs.sources.clone();
+    sources.retain(|hash, _| old.lines().any(|line| line == format!("source {hash}")));
+    let others = package.files.iter().filter(|file| file.path != RECIPE);
+    for file in std::iter::once(&package.containerfile).chain(others) {
+        let (path, was) =
+            (format!("packages/{}/{}", package.name, file.path), before.remove(file.path.as_str()));
+        match &file.kind {
+            FileKind::EmptyDir if was != Some(("dir", None)) => {
+                out.text(&format!("empty directory {path}\n"))
+            }
+            FileKind::Link { target } if was != Some(("link", Some(Digest::of(target.as_bytes())))) => {
+                out.text(&format!("link {path} to {target}\n"))
+            }
+            FileKind::File { digest, executable } => {
+                let was = was.filter(|(kind, _)| *kind != "link");
+                if *executable != was.is_some_and(|(kind, _)| kind == "755") {
+                    out.text(&format!(
+                        "{path} is {} executable\n",
+                        if *executable { "now" } else { "no longer" }
+                    ));
+                }
+                let hash = was.and_then(|(_, hash)| hash);
+                if hash != Some(*digest) {
+                    let old = hash.and_then(|hash| earlier(root, &path, hash));
+                    if let Some(old) = old.as_ref().filter(|_| file.path == RECIPE) {
+                        sources = sources_of(&path, &String::from_utf8_lossy(old))?;
+                    }
+                    compare(out, store, &path, old.as_deref(), &read(root, &path, *digest)?)?;
+                }
+            }
+            _ => {}
+        }
+    }
+    before.keys().for_each(|path| out.text(&format!("removed packages/{}/{path}\n", package.name)));
+    Ok(sources)
+}
+
+/// The path, the kind or mode, and the hash in a line of a definition's text.
+fn entry(line: &str) -> Option<(&str, (&str, Option<Digest>))> {
+    match line.strip_prefix("file ").unwrap_or(line).split_once(' ')? {
+        ("dir", path) => Some((path, ("dir", None))),
+        (kind @ ("recipe" | "link" | "644" | "755"), rest) => {
+            rest.split_once(' ').map(|(hash, path)| (path, (kind, hash.parse().ok())))
+        }
+        _ => None,
+    }
+}
+
+/// What is shown must be what will be signed.
+fn read(root: &Path, path: &str, hash: Digest) -> Result<Vec<u8>> {
+    let bytes = fs::read(root.join(path)).map_err(doing(format!("read {path}")))?;
+    match Digest::of(&bytes) == hash {
+        true => Ok(bytes),
+        false => Err(Failure::failed(format!("{path} changed during the review"))),
+    }
+}
+
+fn compare(out: Report<'_>, store: &Store, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<()> {
+    if !is_text(new) {
+        out.text(&format!("BINARY {path}, {} bytes, {}\n", new.len(), Digest::of(new)));
+        // One control character must not hide a script. It is shown escaped.
+        if new.contains(&0) && !path.ends_with(RECIPE) {
+            return Ok(());
+        }
+    }
+    let Some(old) = old.filter(|old| is_text(old)) else {
+        let lines: String = String::from_utf8_lossy(new).lines().flat_map(|line| ["+", line, "\n"]).collect();
+        out.text(&format!("+++ b/{path} (whole)\n{lines}"));
+        return Ok(());
+    };
+    let directory = store.tmp_dir().map_err(doing("make a directory"))?;
+    let mut diff = Command::new("diff");
+    for (side, bytes) in [("a", old), ("b", new)] {
+        fs::write(directory.path().join(side), bytes).map_err(doing("write to the store"))?;
+        diff.args(["--label", &format!("{side}/{path}")]);
+    }
+    let ended =
+        diff.current_dir(directory.path()).args(["-au", "a", "b"]).output().map_err(doing("run diff"))?;
+    if ended.status.code() != Some(1) {
+        return Err(Failure::failed("diff failed").cause(String::from_utf8_lossy(&ended.stderr)));
+    }
+    out.text(&String::from_utf8_lossy(&ended.stdout));
+    Ok(())
+}

@@ -1,0 +1,95 @@
+//! What a client without a clone needs: the tree's roots, signatures and snapshots, and a policy for podman.
+
+use crate::folder::{Error, Folder};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Kind};
+use cairn_core::report::Report;
+use cairn_sign::export;
+use cairn_trust::bundle::Bundle;
+use cairn_trust::collect;
+use cairn_trust::folder::{Evidence, root_file};
+use cairn_trust::gate::Gate;
+use cairn_trust::judge::Judge;
+use flate2::Compression;
+use flate2::read::{GzDecoder, GzEncoder};
+use std::fs::File;
+use std::io::Read;
+use std::sync::Arc;
+
+/// The evidence in a published directory, before and after this run.
+pub struct Update {
+    old: Bundle,
+    new: Arc<Bundle>,
+    /// `None` if podman cannot express the rule.
+    pub podman_policy: Option<String>,
+}
+
+impl Update {
+    /// `judge` has read the tree that `new` is from. `place` is the name that images are pulled under.
+    pub fn prepare(
+        folder: &Folder,
+        mut new: Bundle,
+        judge: &Judge,
+        place: &str,
+        report: &dyn Report,
+    ) -> Result<Update, Failure> {
+        let old = published(folder).unwrap_or_default();
+        let next = judge.trust.root.version.saturating_add(1);
+        if old.files.contains_key(&root_file(next)) {
+            let what =
+                format!("this directory was published with root {next}, which is not in force in the tree");
+            return Err(Failure::new(Kind::Untrusted, what).hint("git pull"));
+        }
+        for (path, bytes) in collect::forgotten(&old, &new, judge) {
+            report.note(&format!("{path} stays published: it is an objection that this tree lacks"));
+            new.files.insert(path, bytes);
+        }
+        let new = Arc::new(new);
+        // Judged as clients will judge it: unfinished work in the tree does not reject what is in force.
+        let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
+        let client = Judge::open(&Evidence::Bundle(new.clone()), Some(judge.trust.known), seen, judge.now)
+            .map_err(|error| Failure::from(&error))?;
+        let mirrors: Vec<String> = (!place.is_empty()).then(|| place.to_owned()).into_iter().collect();
+        let podman_policy = export::podman_policy(&Gate::published(client), &mirrors).unwrap_or_else(|why| {
+            report.note(&format!("no policy.json for podman: {}", why.line()));
+            None
+        });
+        Ok(Update { old, new, podman_policy })
+    }
+
+    pub fn write(&self, folder: &Folder) -> Result<(), Error> {
+        for (path, bytes) in &self.new.files {
+            folder.put(path, bytes)?;
+        }
+        self.old
+            .files
+            .keys()
+            .filter(|path| !self.new.files.contains_key(*path))
+            .try_for_each(|path| folder.remove(path))?;
+        match &self.podman_policy {
+            Some(policy) => drop(folder.put("policy.json", policy.as_bytes())?),
+            // Before the first run with evidence, a file of that name is somebody's own.
+            None if self.old.files.is_empty() => {}
+            None => folder.remove("policy.json")?,
+        }
+        // The sum goes first: an old one beside a new bundle would keep clients from downloading it.
+        let bytes = self.new.to_bytes();
+        folder.put("evidence.sha256", format!("{}\n", Digest::of(&bytes).hex()).as_bytes())?;
+        if self.old != *self.new {
+            folder.put("evidence.gz", &compress(&bytes))?;
+        }
+        Ok(())
+    }
+}
+
+fn published(folder: &Folder) -> Option<Bundle> {
+    let mut bytes = Vec::new();
+    GzDecoder::new(File::open(folder.path("evidence.gz")).ok()?).read_to_end(&mut bytes).ok()?;
+    Bundle::parse(&bytes)
+}
+
+pub fn compress(bytes: &[u8]) -> Vec<u8> {
+    let mut compressed = Vec::new();
+    GzEncoder::new(bytes, Compression::default()).read_to_end(&mut compressed).expect("it is all in memory");
+    compressed
+}

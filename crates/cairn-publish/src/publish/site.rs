@@ -1,0 +1,53 @@
+//! What all pages say about the tree as a whole.
+
+use super::Request;
+use crate::catalogue::{Site, Team};
+use crate::repository::Repository;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::text::{decode, redact};
+use std::path::Path;
+use std::process::Command;
+
+pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Result<Site> {
+    let judge = request.gate.judge().ok();
+    let mut team = team(request.root)?;
+    // An address for SSH is of no use to visitors.
+    let origin = || {
+        git(request.root, &["config", "remote.origin.url"])
+            .filter(|url| url.starts_with("https://") || url.starts_with("http://"))
+    };
+    team.source = team.source.or_else(origin).map(|url| redact(&url));
+    Ok(Site {
+        team,
+        repository: repository.map(|repository| repository.place.clone()).unwrap_or_default(),
+        url: repository.map(Repository::site).unwrap_or_default(),
+        state: git(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),
+        root: judge.map(|judge| judge.trust.known.digest),
+        policy: judge.map(|judge| judge.trust.policy.clone()),
+        valid_until: judge.and_then(|judge| Some(judge.snapshot().ok()?.expires)),
+        ..Site::default()
+    })
+}
+
+/// When the tree's last commit was made, in UTC.
+pub fn commit_time(root: &Path) -> String {
+    git(root, &["log", "-1", "--date=format-local:%Y-%m-%dT%H:%M:%SZ", "--format=%cd"])
+        .unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned())
+}
+
+fn team(root: &Path) -> Result<Team> {
+    let bytes = match std::fs::read(root.join("catalogue.toml")) {
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Team::default()),
+        bytes => bytes.map_err(doing("read catalogue.toml"))?,
+    };
+    let text = decode(&bytes).map_err(doing("read catalogue.toml"))?;
+    cairn_trust::toml::read(text).map_err(|why| {
+        Failure::failed("cannot read catalogue.toml").cause(why).hint("docs/publishing.md, \"The catalogue\"")
+    })
+}
+
+/// `None` if the tree is not a clone, or git is missing.
+fn git(root: &Path, arguments: &[&str]) -> Option<String> {
+    let said = Command::new("git").arg("-C").arg(root).args(arguments).env("TZ", "UTC").output().ok()?;
+    Some(String::from_utf8(said.stdout).ok()?.trim().to_owned()).filter(|text| !text.is_empty())
+}

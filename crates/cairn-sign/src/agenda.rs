@@ -1,0 +1,179 @@
+//! What is due, from whom, and the commands that do it. This only advises: the gate decides what is trusted.
+
+mod commands;
+mod packages;
+
+use crate::ceremony::{Answers, DEFAULT_PEOPLE};
+use crate::policy::Proposal;
+use crate::snapshot::Content;
+use cairn_core::failure::{Result, doing};
+use cairn_core::store::Store;
+use cairn_core::tree::Name;
+use cairn_trust::expiry::{self, Deadline, Expiring};
+use cairn_trust::folder::{Evidence, TrustFiles};
+use cairn_trust::gate::Gate;
+use cairn_trust::people::{People, Role};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// With so few days left, a snapshot is renewed even if it must list images that lack signatures.
+const LAST_DAYS: i64 = 2;
+
+/// In the order in which they are done.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Duty {
+    Join,
+    ProposeRoot,
+    SignRoot,
+    RenewKey,
+    Record,
+    Replace,
+    Rebuild,
+    Dispute,
+    Settle,
+    Propose,
+    Review,
+    Vote,
+    Snapshot,
+}
+
+impl Duty {
+    /// As scripts read it.
+    pub fn name(self) -> &'static str {
+        match self {
+            Duty::Join => "join",
+            Duty::ProposeRoot => "propose-root",
+            Duty::SignRoot => "sign-root",
+            Duty::RenewKey => "renew-key",
+            Duty::Record => "record",
+            Duty::Replace => "replace",
+            Duty::Rebuild => "rebuild",
+            Duty::Dispute => "dispute",
+            Duty::Settle => "settle",
+            Duty::Propose => "propose",
+            Duty::Review => "review",
+            Duty::Vote => "vote",
+            Duty::Snapshot => "snapshot",
+        }
+    }
+}
+
+/// One thing that is due.
+#[derive(Debug, Clone)]
+pub struct Task {
+    pub duty: Duty,
+    pub text: String,
+    pub package: Option<Name>,
+    /// Who can do it now. If nobody, it waits for another task or for more people.
+    pub people: Vec<String>,
+}
+
+#[derive(Debug, Default)]
+pub struct Agenda {
+    pub tasks: Vec<Task>,
+    pub deadlines: Vec<Deadline>,
+}
+
+impl Agenda {
+    /// Before the first root document is proposed.
+    pub fn of_ceremony(root: &Path) -> Result<Agenda> {
+        let people = TrustFiles::read(&Evidence::tree(root))
+            .and_then(|files| files.people())
+            .map_err(doing("read trust/"))?;
+        let joined: Vec<String> = people.with(Role::Root).map(|person| person.id.clone()).collect();
+        let size = Answers::read(root)?.people.unwrap_or(DEFAULT_PEOPLE) as usize;
+        let mut agenda = Agenda::default();
+        match joined.len() {
+            0 => agenda.add(Duty::Join, "the first ceremony", Vec::new()),
+            some if some < size => agenda.add(
+                Duty::Join,
+                format!("the first ceremony: {some} of {size} people have joined ({})", joined.join(", ")),
+                Vec::new(),
+            ),
+            _ => agenda.add(Duty::ProposeRoot, "the first root", joined),
+        }
+        Ok(agenda)
+    }
+
+    /// What the root document needs. While it is not in force, nothing else can be signed.
+    pub fn of_root(proposal: &Proposal) -> Agenda {
+        let (mut agenda, now) = (Agenda::default(), proposal.now);
+        let roots = active(&proposal.people, Role::Root, now);
+        let is_due = |at: i64| at - now <= expiry::NOTICE;
+        match proposal.current() {
+            Some(root) if proposal.is_pending() => {
+                let mut awaited = proposal.awaited(root);
+                // Somebody who leaves is asked only if the others are too few.
+                if awaited.iter().any(|person| roots.contains(person)) {
+                    awaited.retain(|person| roots.contains(person));
+                }
+                agenda.add(Duty::SignRoot, format!("signatures for root {}", root.version), awaited);
+                return agenda;
+            }
+            Some(root) if !is_due(root.expires) => {}
+            _ if proposal.to_sign().is_err() => {
+                agenda.add(Duty::ProposeRoot, "a root for the changed trust/", roots);
+                return agenda;
+            }
+            _ => agenda.add(Duty::ProposeRoot, "renewal of the root", roots),
+        }
+        for person in proposal.people.iter().filter(|person| person.last_day().is_some_and(is_due)) {
+            agenda.add(Duty::RenewKey, "renewal of their key", vec![person.id.clone()]);
+        }
+        agenda
+    }
+
+    /// Everything, in a tree whose root is in force. `me` is the person whose `store` this is.
+    pub fn of_tree(proposal: &Proposal, gate: &Gate, store: &Store, me: Option<&str>) -> Result<Agenda> {
+        let mut agenda = Agenda { deadlines: expiry::all(gate), ..Agenda::of_root(proposal) };
+        let (tasks, finishers) = packages::tasks(gate, store, me)?;
+        agenda.tasks.extend(tasks);
+        agenda.snapshot(gate, &finishers)?;
+        agenda.tasks.sort_by_key(|task| task.duty);
+        Ok(agenda)
+    }
+
+    /// The last signature replaces the images that clients get. So it is asked only of `finishers`, after whose
+    /// other tasks all new images are trusted.
+    fn snapshot(&mut self, gate: &Gate, finishers: &BTreeSet<String>) -> Result<()> {
+        let judge = gate.judge()?;
+        let existing = Content::of(gate, &judge.named)?.signed_as(judge);
+        if existing.is_some_and(|one| one.is_complete)
+            || gate.subjects().is_empty() && judge.recent.is_empty()
+        {
+            return Ok(());
+        }
+        let signers = existing.map(|one| one.signers.clone()).unwrap_or_default();
+        let need = judge.trust.policy.snapshot.threshold as usize;
+        let is_ending =
+            |one: &Deadline| matches!(one.what, Expiring::Snapshot(_)) && one.days_left < LAST_DAYS;
+        let anybody =
+            signers.len() + 1 < need || judge.snapshot().is_err() || self.deadlines.iter().any(is_ending);
+        let mut people = active(&judge.trust.people, Role::Maintainer, judge.now);
+        people.retain(|person| !signers.contains(person) && (anybody || finishers.contains(person)));
+        let text = match existing {
+            Some(one) => {
+                format!("signatures for snapshot {} (it has {} of {need})", one.seen.number, signers.len())
+            }
+            None => "a new snapshot".to_owned(),
+        };
+        self.add(Duty::Snapshot, text, people);
+        Ok(())
+    }
+
+    fn add(&mut self, duty: Duty, text: impl Into<String>, people: Vec<String>) {
+        self.tasks.push(Task { duty, text: text.into(), package: None, people });
+    }
+}
+
+fn active(people: &People, role: Role, now: i64) -> Vec<String> {
+    people.active(role, now).map(|person| person.id.clone()).collect()
+}
+
+/// A word as a shell must be given it.
+pub fn quote(word: &str) -> String {
+    match word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/:.,_@+-".contains(&byte)) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    }
+}

@@ -1,0 +1,244 @@
+//! What each package lacks.
+
+use super::{Duty, Task, active};
+use crate::impact::built_here;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::store::Store;
+use cairn_core::tree::Name;
+use cairn_trust::folder::Found;
+use cairn_trust::gate::Gate;
+use cairn_trust::judge::{self, Judge};
+use cairn_trust::people::{KeyKind, Role};
+use cairn_trust::quorum::{self, Question, Reason, Signed, Tally};
+use cairn_trust::statement::{Entry, Statement};
+use cairn_trust::subject::{PLATFORM, Subject};
+use cairn_trust::verdict::Status;
+use cairn_trust::{expiry, history};
+use std::collections::BTreeSet;
+
+/// A task, and how many people must do it.
+struct Need {
+    duty: Duty,
+    text: String,
+    people: Vec<String>,
+    missing: u32,
+}
+
+fn need(duty: Duty, text: impl Into<String>, people: Vec<String>, missing: u32) -> Need {
+    Need { duty, text: text.into(), people, missing }
+}
+
+/// The tasks, and the people who can each supply all that the images outside the snapshot still lack.
+pub fn tasks(gate: &Gate, store: &Store, me: Option<&str>) -> Result<(Vec<Task>, BTreeSet<String>)> {
+    let judge = gate.judge()?;
+    let mut finishers: BTreeSet<String> = judge.trust.people.iter().map(|person| person.id.clone()).collect();
+    let (mut tasks, mut outdated) = (Vec::new(), BTreeSet::<&Name>::new());
+    for subject in gate.subjects() {
+        let found = judge
+            .trust
+            .signatures(&subject.name, &subject.definition)
+            .map_err(doing(format!("read the signatures of {}", subject.name)))?;
+        let package = Package { judge, subject, found: &found, built: built_here(store, subject) };
+        let is_outdated = package.is_outdated() || subject.needs.keys().any(|input| outdated.contains(input));
+        let needs = match subject.image.filter(|_| !is_outdated) {
+            Some(image) => package.needs(gate, image, me),
+            None => {
+                outdated.insert(&subject.name);
+                vec![need(Duty::Record, "new digests", package.active(Role::Maintainer), u32::MAX)]
+            }
+        };
+        let is_new = subject.image.is_some() && !package.is_listed();
+        for Need { duty, text, people, missing } in needs {
+            if is_new && matches!(duty, Duty::Record | Duty::Propose | Duty::Review | Duty::Vote) {
+                finishers.retain(|person| missing == 1 && people.contains(person));
+            }
+            tasks.push(Task { duty, text, package: Some(subject.name.clone()), people });
+        }
+    }
+    Ok((tasks, finishers))
+}
+
+struct Package<'a> {
+    judge: &'a Judge,
+    subject: &'a Subject,
+    found: &'a Found,
+    /// What this machine got.
+    built: Option<Digest>,
+}
+
+impl Package<'_> {
+    fn active(&self, role: Role) -> Vec<String> {
+        active(&self.judge.trust.people, role, self.judge.now)
+    }
+
+    fn listed(&self) -> Option<&Entry> {
+        history::listed(self.judge.last_complete()?, &self.subject.name, PLATFORM)
+    }
+
+    fn is_listed(&self) -> bool {
+        self.subject.image.map(|image| judge::entry(&self.subject.question(image, 0))).as_ref()
+            == self.listed()
+    }
+
+    /// Whether the definition has changed and `digests/` seems not to have followed.
+    fn is_outdated(&self) -> bool {
+        let Subject { image, definition, .. } = *self.subject;
+        let was_listed =
+            self.listed().is_some_and(|entry| Some(entry.image) == image && entry.definition != definition);
+        let was_withdrawn = self
+            .judge
+            .named
+            .iter()
+            .any(|named| named.withdrawn_image() == image && named.definition != definition);
+        (was_listed || was_withdrawn) && self.found.signed.is_empty() && self.built != image
+    }
+
+    fn needs(&self, gate: &Gate, image: Digest, me: Option<&str>) -> Vec<Need> {
+        let trust = &self.judge.trust;
+        let verdict = gate.verdict(&self.subject.name);
+        if self.judge.named.iter().any(|named| named.withdrawn_image() == Some(image)) {
+            return vec![need(
+                Duty::Replace,
+                "a fix or removal of what was withdrawn",
+                self.active(Role::Maintainer),
+                1,
+            )];
+        }
+        if verdict.status() == Status::Withdrawn && verdict.is_inherited() {
+            return Vec::new();
+        }
+        let question =
+            Question { named: self.judge.named.clone(), ..self.subject.question(image, self.judge.now) };
+        let mut needs = Vec::new();
+        if let Some(me) = me.filter(|_| self.built.is_some_and(|built| built != image)) {
+            needs.extend(self.own_difference(&question, me));
+        }
+        if verdict.status() == Status::Disputed
+            && quorum::disputed(&question, &self.found.signed, trust.rules()).is_some()
+        {
+            needs.push(self.settlement(&question));
+            return needs;
+        }
+        // Asked for a later day, so that votes are renewed before they expire.
+        let soon = Question {
+            now: question.now + expiry::notice(trust.policy.maximum_age.signature_days),
+            ..question
+        };
+        let (reasons, tally) = quorum::shortfall(&soon, &self.found.signed, trust.rules());
+        needs.extend(self.opinions(&verdict.tally));
+        needs.extend(self.votes(&reasons, &tally));
+        needs.extend(self.podman_votes(&soon, &tally));
+        needs
+    }
+
+    fn own_difference(&self, question: &Question, me: &str) -> Option<Need> {
+        let (signed, rules) = (&self.found.signed, self.judge.trust.rules());
+        let has_mine = |objections: Vec<quorum::Objection>| objections.iter().any(|one| one.person == me);
+        let (duty, text) = match has_mine(quorum::objections(question, signed, rules)) {
+            false => (Duty::Dispute, "a dispute, because your build differs"),
+            true if has_mine(quorum::open(question, signed, rules)) => return None,
+            true => (Duty::Rebuild, "another build, because your dispute was settled"),
+        };
+        Some(need(duty, text, vec![me.to_owned()], 1))
+    }
+
+    fn settlement(&self, question: &Question) -> Need {
+        let trust = &self.judge.trust;
+        let open = quorum::open(question, &self.found.signed, trust.rules());
+        let mut roots = self.active(Role::Root);
+        if open.is_empty() {
+            return need(Duty::Replace, "the digest that the roots settled on", roots, 1);
+        }
+        for signed in &self.found.signed {
+            if let Statement::Settlement(said) = &signed.statement
+                && let Some((person, key)) = trust.people.owner(&signed.fingerprint)
+                && key.covers(&signed.digest)
+                && said.image == question.image
+                && open.iter().all(|objection| said.settles.contains(&objection.name()))
+            {
+                roots.retain(|root| *root != person.id);
+            }
+        }
+        let objectors: Vec<&str> =
+            open.iter().map(|one| one.person.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
+        if roots.iter().any(|root| !objectors.contains(&root.as_str())) {
+            roots.retain(|root| !objectors.contains(&root.as_str()));
+        }
+        need(
+            Duty::Settle,
+            format!("a fix or a settlement of the dispute by {}", objectors.join(", ")),
+            roots,
+            1,
+        )
+    }
+
+    /// Reviews wait for the proposals, because whoever proposes cannot review.
+    fn opinions(&self, tally: &Tally) -> Vec<Need> {
+        let group = self.judge.trust.policy.group(self.subject.name.group());
+        let proposals = group.maintainers.saturating_sub(tally.maintainers.len() as u32);
+        let reviews = group.reviewers.saturating_sub(tally.reviewers.len() as u32);
+        let [mut maintainers, mut reviewers] = [Role::Maintainer, Role::Reviewer].map(|role| {
+            let mut people = self.active(role);
+            people.retain(|person| !tally.maintainers.contains(person) && !tally.reviewers.contains(person));
+            people
+        });
+        if reviewers.len() <= reviews as usize {
+            maintainers.retain(|person| !reviewers.contains(person));
+        }
+        reviewers.retain(|person| proposals == 0 || !maintainers.contains(person));
+        let needs = [
+            need(Duty::Propose, "proposals", maintainers, proposals),
+            need(Duty::Review, "reviews", reviewers, reviews),
+        ];
+        needs.into_iter().filter(|need| need.missing > 0).collect()
+    }
+
+    fn votes(&self, reasons: &[Reason], tally: &Tally) -> Option<Need> {
+        let short = reasons.iter().filter_map(|reason| match reason {
+            Reason::TooFew { what, have, need } if !matches!(*what, "maintainers" | "reviewers") => {
+                Some((*what, need - have))
+            }
+            _ => None,
+        });
+        let short: Vec<(&str, u32)> = short.collect();
+        let missing = short.iter().map(|(_, missing)| *missing).max()?;
+        let needs_others = short.contains(&("organisations", missing));
+        let people = self.judge.trust.people.active(Role::Reproducer, self.judge.now).filter(|person| {
+            !tally.votes.iter().any(|vote| {
+                vote.person == person.id || needs_others && vote.organisation == person.organisation
+            })
+        });
+        let text = match short[0].0 {
+            "reproducers" => "votes".to_owned(),
+            what => format!("votes with other {what}"),
+        };
+        Some(need(Duty::Vote, text, people.map(|person| person.id.clone()).collect(), missing))
+    }
+
+    /// podman counts only single signatures by current OpenPGP keys. `None` if it has enough, or never can.
+    fn podman_votes(&self, question: &Question, all: &Tally) -> Option<Need> {
+        let (trust, group) = (&self.judge.trust, self.subject.name.group());
+        let wanted = trust.policy.group(group).reproducers as usize;
+        let able = || {
+            trust
+                .people
+                .active(Role::Reproducer, self.judge.now)
+                .filter(|person| person.has_openpgp_key(self.judge.now))
+        };
+        if !trust.policy.signs_per_image(group) || able().count() < wanted {
+            return None;
+        }
+        let is_readable = |signed: &&Signed| {
+            let owner = trust.people.owner(&signed.fingerprint);
+            self.found.files.contains_key(&signed.source)
+                && owner.is_some_and(|(_, key)| key.kind == KeyKind::Openpgp && key.revoked.is_none())
+        };
+        let readable: Vec<Signed> = self.found.signed.iter().filter(is_readable).cloned().collect();
+        let (_, tally) = quorum::shortfall(question, &readable, trust.rules());
+        let missing = wanted.checked_sub(tally.votes.len()).filter(|missing| *missing > 0)?;
+        let people = able().filter(|person| !tally.votes.iter().any(|vote| vote.person == person.id));
+        let text = if all.votes.len() < wanted { "votes" } else { "votes that podman can check" };
+        Some(need(Duty::Vote, text, people.map(|person| person.id.clone()).collect(), missing as u32))
+    }
+}

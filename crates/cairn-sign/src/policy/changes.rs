@@ -1,0 +1,146 @@
+//! What a root document changes, for the person who is about to sign it.
+
+use super::Proposal;
+use cairn_core::digest::Digest;
+use cairn_core::text::{count, visible_line};
+use cairn_trust::date;
+use cairn_trust::people::{Person, Role};
+use cairn_trust::statement::{Root, Statement};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Finds an earlier version of a file of the tree by its path and hash.
+type Earlier<'a> = &'a dyn Fn(&str, Digest) -> Option<Vec<u8>>;
+
+impl Proposal {
+    /// Compares with the accepted root, never with an unsigned one. A file whose earlier version cannot be found
+    /// is shown whole.
+    pub fn changes(&self, root: &Root, earlier: Earlier<'_>) -> Vec<String> {
+        let fingerprint = Digest::of(&Statement::Root(root.clone()).to_bytes());
+        let mut lines =
+            vec![format!("Root {}, valid until {}: {fingerprint}", root.version, date::show(root.expires))];
+        // "Unchanged" says nothing to somebody who has never seen the root before.
+        let is_familiar = self.known.is_some() || self.changes_trust(root);
+        let accepted = self.accepted.as_ref().filter(|before| is_familiar && *before != root);
+        if accepted.is_some_and(|before| root.renews(before)) {
+            lines.push("People, keys and policy are unchanged.".to_owned());
+            return lines;
+        }
+        lines.extend(section("Who signs roots:", accepted.map(signers), &signers(root)));
+        let old: BTreeMap<String, Digest> = accepted.iter().flat_map(|before| before.files.clone()).collect();
+        let new: BTreeMap<String, Digest> = root.files.iter().cloned().collect();
+        let paths: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
+        for path in paths.into_iter().filter(|path| old.get(*path) != new.get(*path)) {
+            let Some(bytes) = self.files.0.get(path) else {
+                lines.push(format!("trust/{path} is removed."));
+                continue;
+            };
+            let before = old.get(path).and_then(|digest| earlier(&format!("trust/{path}"), *digest));
+            let heading = match accepted {
+                None => format!("trust/{path}:"),
+                Some(_) if old.contains_key(path) => format!("trust/{path} has changed:"),
+                Some(_) => format!("trust/{path} is new:"),
+            };
+            lines.extend(section(
+                &heading,
+                before.map(|bytes| self.describe(path, &bytes)),
+                &self.describe(path, bytes),
+            ));
+        }
+        lines.extend(self.shortages(root));
+        lines.iter().map(visible_line).collect()
+    }
+
+    /// A file as lines that each make sense alone.
+    fn describe(&self, path: &str, bytes: &[u8]) -> Vec<String> {
+        let text = String::from_utf8_lossy(bytes);
+        let id = path.split('/').nth(1).unwrap_or_default();
+        let mut keys = self.people.get(id).into_iter().flat_map(|person| &person.keys);
+        if path.ends_with("/person.toml") {
+            Person::parse(id, &text).map(|person| describe_person(&person, &text)).unwrap_or_default()
+        } else if path.ends_with(".kept") {
+            vec![format!("what still counts of this key: {}", count(text.lines().count(), "statement"))]
+        } else if let Some(key) = keys.find(|key| path == format!("keys/{id}/{}", key.file)) {
+            vec![format!("the public key {}", key.fingerprint)]
+        } else if path == "policy.toml" {
+            cairn_trust::policy::settings(&text)
+        } else {
+            vec![Digest::of(bytes).to_string()]
+        }
+    }
+
+    /// Thresholds that the remaining people cannot reach.
+    fn shortages(&self, root: &Root) -> Vec<String> {
+        let active = |role| self.people.active(role, self.now);
+        let organisations: BTreeSet<&str> =
+            active(Role::Reproducer).map(|person| person.organisation.as_str()).collect();
+        let mut needs = BTreeSet::from([(
+            "maintainers",
+            active(Role::Maintainer).count(),
+            self.policy.snapshot.threshold,
+        )]);
+        for (_, group) in self.policy.groups() {
+            needs.extend([
+                ("maintainers", active(Role::Maintainer).count(), group.maintainers),
+                ("reviewers", active(Role::Reviewer).count(), group.reviewers),
+                ("reproducers", active(Role::Reproducer).count(), group.reproducers),
+                ("organisations", organisations.len(), group.organisations),
+                (
+                    "reproducers with OpenPGP keys (for podman)",
+                    active(Role::Reproducer).filter(|person| person.has_openpgp_key(self.now)).count(),
+                    group.reproducers,
+                ),
+            ]);
+        }
+        let short = needs.into_iter().filter(|(_, have, need)| *have < *need as usize);
+        let mut lines: Vec<String> = short
+            .map(|(what, have, need)| {
+                format!("Note: new images need {need} {what}, and the team has {have}.")
+            })
+            .collect();
+        let majority = root.people.len() as i64 / 2 + 1;
+        if root.threshold < majority {
+            lines.push(format!("Note: the roots' threshold is not a majority. For one: cairn policy propose --threshold {majority}"));
+        }
+        lines
+    }
+}
+
+/// The lines that went and came, or all of them if there is nothing to compare with.
+fn section(heading: &str, old: Option<Vec<String>>, new: &[String]) -> Vec<String> {
+    let mut lines = vec![heading.to_owned()];
+    if let Some(old) = old {
+        lines.extend(old.iter().filter(|line| !new.contains(line)).map(|line| format!("  - {line}")));
+        lines.extend(new.iter().filter(|line| !old.contains(line)).map(|line| format!("  + {line}")));
+    }
+    if lines.len() == 1 {
+        lines.extend(new.iter().map(|line| format!("    {line}")));
+    }
+    lines
+}
+
+fn signers(root: &Root) -> Vec<String> {
+    let keys =
+        root.people.iter().flat_map(|(person, keys)| keys.iter().map(move |key| format!("{person} {key}")));
+    std::iter::once(format!("threshold {} of {}", root.threshold, root.people.len())).chain(keys).collect()
+}
+
+fn describe_person(person: &Person, text: &str) -> Vec<String> {
+    let roles: Vec<String> = person.roles.iter().map(|role| format!("{role:?}").to_lowercase()).collect();
+    let mut lines = vec![format!("{} of {}: {}", person.name, person.organisation, roles.join(", "))];
+    for key in &person.keys {
+        let revoked =
+            key.revoked.map(|day| format!(", revoked on {}", date::show(day.0))).unwrap_or_default();
+        lines.push(format!(
+            "key {}, {} to {}{revoked}",
+            key.fingerprint,
+            date::show(key.not_before.0),
+            date::show(key.not_after.0)
+        ));
+    }
+    lines.extend(
+        text.lines()
+            .filter_map(|line| line.strip_prefix('#'))
+            .map(|remark| format!("unchecked remark:{remark}")),
+    );
+    lines
+}

@@ -1,0 +1,105 @@
+//! `cairn sign` without names: everything that this person has not signed yet, with one signature.
+
+use super::Session;
+use crate::reviews::{self, Shown};
+use cairn_core::digest::Digest;
+use cairn_core::failure::Result;
+use cairn_core::text::count;
+use cairn_trust::expiry;
+use cairn_trust::folder::SETS;
+use cairn_trust::people::Role;
+use cairn_trust::quorum::{Signed, shortfall};
+use cairn_trust::statement::Statement;
+use cairn_trust::subject::Subject;
+
+/// So many entries stay below the size limit of a statement.
+const ENTRIES_PER_SET: usize = 4000;
+
+impl Session<'_> {
+    /// Votes for what was built here, unless a vote stands and is not about to expire. Gives the number of
+    /// votes that stand already.
+    pub fn vote_all(&mut self) -> Result<usize> {
+        let (mut entries, mut only_in_set, mut standing) = (Vec::new(), Vec::new(), 0);
+        for subject in self.gate.subjects() {
+            let Some(record) = self.signable(subject, false)? else { continue };
+            let singly = self.in_toto || self.trust.policy.signs_per_image(subject.name.group());
+            if subject.image != Some(record.image) {
+                self.vote_singly(subject, &record)?;
+            } else if !self.renew && self.has_voted(subject, record.image, singly)? {
+                standing += 1;
+            } else {
+                entries.push(Statement::Reproduction(self.reproduction(subject, &record)));
+                match singly {
+                    true => self.vote_singly(subject, &record)?,
+                    false => only_in_set.push(subject),
+                }
+            }
+        }
+        self.write_set("reproduction", entries, &only_in_set)?;
+        Ok(standing)
+    }
+
+    /// Proposes every recorded definition that lacks a proposal, except those that this person reviewed.
+    pub fn propose_all(&mut self) -> Result<()> {
+        self.needs(Role::Maintainer)?;
+        let mut subjects = reviews::unsigned_by(self.gate, Some(&self.signer.person.id));
+        subjects.retain(|subject| {
+            let need = self.trust.policy.group(subject.name.group()).maintainers as usize;
+            self.gate.verdict(&subject.name).tally.maintainers.len() < need
+        });
+        let entries = subjects.iter().map(|subject| Statement::Maintainer(self.opinion(subject))).collect();
+        self.write_set("maintainer", entries, &subjects)
+    }
+
+    /// Signs reviews of exactly the definitions that `cairn review` showed. Gives the number of the others.
+    pub fn review_all(&mut self) -> Result<usize> {
+        self.needs(Role::Reviewer)?;
+        let (me, shown) = (&self.signer.person.id, Shown::read(self.store));
+        let (read, unread): (Vec<&Subject>, _) = reviews::unsigned_by(self.gate, Some(me))
+            .into_iter()
+            .partition(|subject| shown.covers(me, subject));
+        if !unread.is_empty() {
+            self.output.note(&format!(
+                "Left out, because cairn review has not shown the current definition: {}",
+                count(unread.len(), "package")
+            ));
+        }
+        let entries = read.iter().map(|subject| Statement::Review(self.opinion(subject))).collect();
+        self.write_set("review", entries, &read)?;
+        Ok(unread.len())
+    }
+
+    /// With `singly`, only a single signature by a key of the kind in use will do.
+    fn has_voted(&self, subject: &Subject, image: Digest, singly: bool) -> Result<bool> {
+        let found = self.signatures(subject)?;
+        let is_mine = |signed: &&Signed| {
+            self.trust.people.owner(&signed.fingerprint).is_some_and(|(person, key)| {
+                let has_form = found.files.contains_key(&signed.source) && key.kind == self.signer.key.kind;
+                person.id == self.signer.person.id && key.revoked.is_none() && (!singly || has_form)
+            })
+        };
+        let mine: Vec<Signed> = found.signed.iter().filter(is_mine).cloned().collect();
+        let soon = self.now + expiry::notice(self.trust.policy.maximum_age.signature_days);
+        let counts = |at: i64| {
+            let (_, tally) = shortfall(&subject.question(image, at), &mine, self.trust.rules());
+            !tally.votes.is_empty() || !tally.machines.is_empty()
+        };
+        Ok(counts(self.now) && counts(soon) && (!self.in_toto || self.link_path(subject).exists()))
+    }
+
+    /// `subjects` are those that have no single signature. If there are none, no set is needed.
+    fn write_set(&mut self, kind: &str, mut entries: Vec<Statement>, subjects: &[&Subject]) -> Result<()> {
+        if subjects.is_empty() {
+            return Ok(());
+        }
+        entries.sort_by(|a, b| a.set_key().cmp(&b.set_key()));
+        for part in entries.chunks(ENTRIES_PER_SET) {
+            let set = Statement::Set(part.to_vec());
+            // Named by content, so that no set replaces another and git merges them.
+            let name = self.signer.file_name(&format!("{:.16}.{kind}", Digest::of(&set.to_bytes()).hex()));
+            self.write_in(SETS, &name, &set)?;
+        }
+        subjects.iter().for_each(|subject| (self.signed)(subject, kind));
+        self.keep_definitions()
+    }
+}

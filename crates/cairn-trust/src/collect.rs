@@ -1,0 +1,83 @@
+//! Putting the evidence of a tree into a [`Bundle`].
+
+use crate::bundle::{self, Bundle, DROPPED};
+use crate::envelope::MAX_FILE;
+use crate::folder::{self, FolderError, Trust};
+use crate::gate::Gate;
+use crate::inputs;
+use crate::judge::Judge;
+use crate::statement::Statement;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::graph::definition_list;
+use cairn_core::tree::Tree;
+
+/// Everything that a client without the tree needs.
+pub fn bundle(gate: &Gate, tree: &Tree) -> Result<Bundle> {
+    let trust = &gate.judge()?.trust;
+    let mut bundle = files(trust).map_err(doing("read the signatures"))?;
+    // Snapshots signed by earlier releases did not store these.
+    for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
+        let text = || definition_list(&tree.packages[&subject.name], &subject.needs).into_bytes();
+        bundle.files.entry(inputs::path(&subject.definition)).or_insert_with(text);
+    }
+    let signed = trust.signed_packages().map_err(doing("read signatures/"))?;
+    let dropped = signed.iter().filter(|name| !gate.recorded().contains_key(name));
+    bundle
+        .files
+        .insert(DROPPED.to_owned(), dropped.flat_map(|name| format!("{name}\n").into_bytes()).collect());
+    Ok(bundle)
+}
+
+fn files(trust: &Trust) -> std::result::Result<Bundle, FolderError> {
+    let evidence = &trust.evidence;
+    let mut bundle = Bundle::default();
+    bundle.files.extend(trust.files.0.iter().map(|(path, bytes)| (format!("trust/{path}"), bytes.clone())));
+    let mut paths = evidence.signature_paths()?;
+    for version in
+        folder::root_versions(evidence)?.into_iter().filter(|version| *version <= trust.root.version)
+    {
+        let directory = folder::root_folder(version);
+        paths.extend(evidence.signature_names(&directory)?.iter().map(|name| format!("{directory}/{name}")));
+        paths.push(folder::root_file(version));
+    }
+    for path in paths {
+        let bytes = evidence.read(&path, MAX_FILE)?;
+        bundle.files.insert(if bundle::is_path(&path) { path } else { named_by_hash(&path, &bytes) }, bytes);
+    }
+    for definition in evidence.names(inputs::DIRECTORY)?.iter().filter_map(|hex| Digest::from_hex(hex).ok()) {
+        bundle.files.extend(
+            inputs::text(evidence, &definition).map(|text| (inputs::path(&definition), text.into_bytes())),
+        );
+    }
+    Ok(bundle)
+}
+
+/// Files of `old` that `new` lacks and must not forget: disputes, and objections or withdrawals in snapshots
+/// that no complete one has superseded. `judge` has read `new`.
+pub fn forgotten(old: &Bundle, new: &Bundle, judge: &Judge) -> Vec<(String, Vec<u8>)> {
+    let complete = judge.last_complete().map_or(0, |snapshot| snapshot.number);
+    let objects = |bytes: &[u8]| match judge.trust.keyring.open(bytes, &judge.trust.policy.algorithms, "") {
+        Ok(signed) => match signed.statement {
+            Statement::Dispute(_) => true,
+            Statement::Snapshot(snapshot) => {
+                snapshot.number >= complete
+                    && snapshot.objections.iter().any(|named| !judge.named.contains(named))
+            }
+            _ => false,
+        },
+        Err(_) => false,
+    };
+    let is_signature = |path: &str| path.ends_with(".sig") && !path.starts_with("trust/");
+    let gone =
+        old.files.iter().filter(|(path, bytes)| is_signature(path) && new.files.get(*path) != Some(bytes));
+    gone.filter(|(_, bytes)| objects(bytes))
+        .map(|(path, bytes)| (named_by_hash(path, bytes), bytes.clone()))
+        .collect()
+}
+
+/// Another path in the same directory. The name of a signature file means nothing.
+fn named_by_hash(path: &str, bytes: &[u8]) -> String {
+    let (directory, _) = path.rsplit_once('/').unwrap_or_default();
+    format!("{directory}/{}.sig", Digest::of(bytes).hex())
+}

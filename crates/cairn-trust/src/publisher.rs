@@ -1,0 +1,137 @@
+//! Judging somebody else's images from their address and the fingerprint of their root, without a clone.
+//!
+//! ```text
+//! STATE/publishers/HASH/trust.json    the newest root and complete snapshot seen at this address
+//!                       evidence      the last bundle that was accepted, for use offline
+//! ```
+//!
+//! HASH comes from the address, never from anything that the publisher sends. This module uses no network:
+//! the caller downloads the bundle and passes it to [`Publisher::update`].
+
+use crate::bundle::Bundle;
+use crate::collect;
+use crate::folder::{self, Evidence, FolderError, KnownRoot};
+use crate::gate::Gate;
+use crate::judge::Judge;
+use crate::trust_state::{StateFile, TrustState};
+use cairn_core::atomic::write_whole;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Kind, Result, doing};
+use rustix::fs::{FlockOperation, flock};
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// What this client remembers of one address.
+#[derive(Debug)]
+pub struct Publisher {
+    /// `HOST[/PATH]`, or an absolute directory.
+    pub address: String,
+    directory: PathBuf,
+    state: StateFile,
+}
+
+impl Publisher {
+    /// `state` is the directory for what must outlive a cache. The scheme, a login, a default port and a final
+    /// slash are not part of an address.
+    pub fn new(state: &Path, address: &str) -> Publisher {
+        let rest = address.split_once("://").map_or(address, |(_, rest)| rest).trim_end_matches('/');
+        let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
+        let host = host.rsplit('@').next().unwrap_or(host).trim_end_matches(":443").trim_end_matches(":80");
+        let address = host.to_lowercase() + path;
+        let directory = state.join("publishers").join(Digest::of(address.as_bytes()).hex());
+        Publisher {
+            address,
+            state: StateFile { file: directory.join("trust.json"), former: None },
+            directory,
+        }
+    }
+
+    /// Whether a root has been accepted from this address.
+    pub fn is_known(&self) -> bool {
+        self.state.file.exists()
+    }
+
+    /// The last bundle that was accepted.
+    pub fn cached(&self) -> Option<Vec<u8>> {
+        fs::read(self.directory.join("evidence")).ok()
+    }
+
+    /// Judges by the last bundle that was accepted, until its snapshot expires.
+    pub fn offline(&self, fingerprint: Option<Digest>, now: i64) -> Result<Gate> {
+        let missing = || self.refusal("its signatures have not been downloaded yet");
+        self.update(&self.cached().ok_or_else(missing)?, fingerprint, now)
+    }
+
+    /// Judges by a downloaded bundle, and keeps it if it has a snapshot in force. Its newest root must descend
+    /// both from the root with that fingerprint and from the one remembered; at least one of them is needed.
+    pub fn update(&self, bytes: &[u8], fingerprint: Option<Digest>, now: i64) -> Result<Gate> {
+        let mut bundle =
+            Arc::new(Bundle::parse(bytes).ok_or_else(|| self.refusal("its evidence is damaged"))?);
+        let _lock = self.lock().map_err(doing(format!("lock {}", self.directory.display())))?;
+        let known = self.state.read()?;
+        let mut judge = self.judge(&bundle, fingerprint, known, now)?;
+        let cached = self.cached().unwrap_or_default();
+        if cached != bytes {
+            let forgotten = collect::forgotten(&Bundle::parse(&cached).unwrap_or_default(), &bundle, &judge);
+            if !forgotten.is_empty() {
+                Arc::make_mut(&mut bundle).files.extend(forgotten);
+                judge = self.judge(&bundle, fingerprint, known, now)?;
+            }
+            if judge.snapshot().is_ok() {
+                write_whole(&self.directory.join("evidence"), &bundle.to_bytes())?;
+            }
+        }
+        self.state.remember(&judge, known)?;
+        Ok(Gate::published(judge))
+    }
+
+    /// The failure for an address that is not known, when no fingerprint was given.
+    pub fn unknown(&self) -> Failure {
+        self.refusal("the fingerprint of its root is not known here")
+            .hint("add --root sha256:…, and get that from the team, not from the site")
+    }
+
+    fn judge(
+        &self,
+        bundle: &Arc<Bundle>,
+        fingerprint: Option<Digest>,
+        known: TrustState,
+        now: i64,
+    ) -> Result<Judge> {
+        let evidence = Evidence::Bundle(bundle.clone());
+        let refused = |error: FolderError| match error {
+            FolderError::RootReplaced(_) => self.refusal(error).hint(format!(
+                "only if the team confirms that it has started anew: rm -r {}",
+                self.directory.display()
+            )),
+            _ => self.refusal(error),
+        };
+        let pinned = fingerprint.map(|digest| self.find_root(&evidence, digest)).transpose()?;
+        let start = known.root.or(pinned).ok_or_else(|| self.unknown())?;
+        let judge = Judge::open(&evidence, Some(start), known.snapshot, now).map_err(refused)?;
+        if pinned.is_some_and(|pinned| pinned != start) {
+            judge.trust.follow(pinned).map_err(refused)?;
+        }
+        Ok(judge)
+    }
+
+    fn find_root(&self, evidence: &Evidence, digest: Digest) -> Result<KnownRoot> {
+        let versions = folder::root_versions(evidence).map_err(|error| self.refusal(error))?;
+        let matches =
+            |version: &i64| folder::read_root(evidence, *version).is_ok_and(|(_, found)| found == digest);
+        let missing = || self.refusal(format!("it has no root with the fingerprint {digest}"));
+        Ok(KnownRoot { version: versions.into_iter().find(matches).ok_or_else(missing)?, digest })
+    }
+
+    fn lock(&self) -> std::io::Result<File> {
+        fs::create_dir_all(&self.directory)?;
+        let lock = File::create(self.directory.join("lock"))?;
+        flock(&lock, FlockOperation::LockExclusive)?;
+        Ok(lock)
+    }
+
+    fn refusal(&self, why: impl ToString) -> Failure {
+        Failure::new(Kind::Untrusted, format!("{} is not trusted", self.address)).cause(why)
+    }
+}
