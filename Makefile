@@ -4,7 +4,7 @@
 #   make out/NAME.tgz         one package as a file (NAME: python, or core-python for core/python)
 #   make reproduce            rebuild every package under other conditions, compare
 #   make clean reproduce      the same from nothing: what they need is rebuilt too
-#   make sign / make verify   vote for what this machine reproduced / count the votes
+#   make sign / make verify   vote for all new images with one signature (set CAIRN_PERSON) / count the votes
 #   make test                 every test;  make check: no slow ones;  make quick: seconds, while you edit
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/releasing.md)
@@ -26,7 +26,7 @@ all: build
 tool:
 	@cargo build --release --locked $(if $(wildcard target/release/cairn),--quiet) -p cairn
 
-# What a build runs, compiled in an eighth of the time: without signatures, HTTPS and the like, and
+# What a build runs, compiled quickly: without signatures, HTTPS and the like, and
 # hardly optimised. It takes the place of the whole program until a command needs more, and then
 # compiles that (crates/cairn/src/lazy_compile.rs); from then on the whole program builds, too.
 builder:
@@ -89,13 +89,13 @@ dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
 	$(CAIRN) completions bash | install -Dm644 /dev/stdin $(DIST)/share/bash-completion/completions/cairn
 	$(CAIRN) completions fish | install -Dm644 /dev/stdin $(DIST)/share/fish/vendor_completions.d/cairn.fish
 	$(CAIRN) completions zsh | install -Dm644 /dev/stdin $(DIST)/share/zsh/site-functions/_cairn
-	cp -r $(wildcard packages digests trust signatures *.tsv) $(DIST)/share/cairn
+	cp -r $(wildcard packages digests trust signatures snapshots catalogue.toml *.tsv) $(DIST)/share/cairn
 	cp -r LICENSE README.md docs $(DIST)/share/doc/cairn
 	tar -C $(DIST) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 -czf $(DIST).tar.gz bin share
 	@echo "$(DIST).tar.gz: to install, tar -C /usr/local -xzf it"
 
-release:
-	docs/ci/release $(VERSION)
+release: $(if $(filter target/release/cairn,$(CAIRN)),tool)
+	CAIRN=$(CAIRN) tools/release $(VERSION)
 
 bench: tool
 	benches/run --write
