@@ -3,6 +3,7 @@
     python3 tests/gate/histories.py [FIRST_SEED [COUNT]]
 
 A seed decides the steps and which are killed. Ranges of seeds are independent, so they can run side by side.
+Long ranges cost less for each history (memo.py), and so does TMPDIR=/dev/shm.
 """
 
 import dataclasses
@@ -11,6 +12,7 @@ import random
 import sys
 import time
 
+import memo
 from world import BASE, HOST, TOP, World, signed
 
 STEPS = 10
@@ -167,7 +169,7 @@ class History:
         for image in self.published:
             newest = self.model.recorded.get(image.name)
             may = self.model.verdict(image) != "no" and self.model.verdict(newest) == "trusted"
-            assert self.world.skopeo_takes(f"{image.name}@{image.digest}") == may, f"skopeo and {image}"
+            assert memo.skopeo_takes(self.world, image.name, image.digest) == may, f"skopeo and {image}"
 
     def play(self) -> None:
         for number in range(1, STEPS + 1):
@@ -182,6 +184,8 @@ class History:
 
 
 def main(first: int = 1, count: int = 5) -> None:
+    signed()
+    memo.remember_gpg()
     for seed in range(first, first + count):
         print(f"\nseed {seed}:", end="")
         History(seed).play()

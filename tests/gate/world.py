@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import tempfile
 import threading
+import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -19,6 +20,7 @@ CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / 
 WORK = Path(tempfile.mkdtemp(prefix="gate."))
 ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg")}
 BASE, TOP = "core/base", "core/top"
+FAKETIME = {"LD_PRELOAD": glob.glob("/usr/lib/*/faketime/libfaketime.so.1")[0], "NO_FAKE_STAT": "1"}
 POLICY = """version = 1
 repository = "images.example"
 algorithms = { openpgp = ["ed25519"], ssh = ["ssh-ed25519"], hashes = ["sha512"], rsa-minimum-bits = 3072 }
@@ -76,6 +78,12 @@ def published(path: str) -> bytes | None:
 HOST = serve(published)
 
 
+@functools.cache
+def voting_time() -> str:
+    """All votes bear one time, so a vote for the same image has the same bytes in every world."""
+    return time.strftime("%F %T", time.gmtime())
+
+
 class World:
     """core/top contains core/base. There is one world at a time; each person has a store in it."""
 
@@ -93,11 +101,12 @@ class World:
             self.cairn("ada", "build", "--update")
 
     def attempt(self, who: str, *words: object, kill_after: float = 0) -> subprocess.CompletedProcess[str]:
-        """Runs cairn `self.days` from now. Builds and votes keep the real time: skopeo's clock cannot be moved."""
+        """Runs cairn `self.days` from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
         clock = {}
         if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
-            library = glob.glob("/usr/lib/*/faketime/libfaketime.so.1")[0]
-            clock = {"LD_PRELOAD": library, "FAKETIME": f"+{self.days}d", "NO_FAKE_STAT": "1"}
+            clock = FAKETIME | {"FAKETIME": f"+{self.days}d"}
+        elif "--vote" in words:
+            clock = FAKETIME | {"FAKETIME": voting_time(), "TZ": "UTC"}
         killer = ["timeout", "--signal=KILL", f"{kill_after:.4f}"] if kill_after else []
         return run(*killer, CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
 
@@ -131,8 +140,7 @@ class World:
     def vouch(self, *names: str) -> None:
         self.cairn("bob", "build", "--cpus=2", *names)
         for who, opinion in ("ada", "--propose"), ("bob", "--review"):
-            self.cairn(who, "sign", opinion, *names)
-            self.cairn(who, "sign", *names)
+            self.cairn(who, "sign", opinion, "--vote", *names)
 
     def snapshot(self) -> None:
         self.cairn("ada", "sign", "--snapshot")

@@ -1,0 +1,40 @@
+"""Asks gpg and skopeo each distinct question once. cairn, which is what is tested, runs every time."""
+
+import hashlib
+import json
+import shutil
+
+from world import ENVIRONMENT, WORK, World, published
+
+# The keyring never changes, and each statement contains its time. Only votes recur, which are signed with TZ set.
+GPG = """#!/bin/sh
+case "$* $TZ" in
+*--list-keys*) for key; do :; done ;;
+*--sign*UTC) IFS= read -r input; key=$(printf %s "$* $input" | LD_PRELOAD= sha256sum) ;;
+*) exec {gpg} "$@" ;;
+esac
+answer="$0.$key"
+[ -e "$answer" ] || {{ printf %s "$input" | {gpg} "$@" >"$answer.$$" && mv "$answer.$$" "$answer"; }} || exit
+LD_PRELOAD= exec cat "$answer"
+"""
+SKOPEO_ANSWERS: dict[bytes, bool] = {}
+
+
+def remember_gpg() -> None:
+    script = WORK / "memo/gpg"
+    script.parent.mkdir()
+    script.write_text(GPG.format(gpg=shutil.which("gpg")))
+    script.chmod(0o755)
+    ENVIRONMENT["PATH"] = f"{script.parent}:{ENVIRONMENT['PATH']}"
+
+
+def skopeo_takes(world: World, name: str, image: str) -> bool:
+    """The question is the whole policy and every file that skopeo can ask for."""
+    paths = ["/v2/", f"/extensions/v2/{name}/signatures/{image}", f"/v2/{name}/manifests/{image}"]
+    manifest = json.loads(published(paths[-1]))
+    paths += [f"/v2/{name}/blobs/{blob['digest']}" for blob in (manifest["config"], *manifest["layers"])]
+    question = [(world.export / "policy-with-keys.json").read_bytes(), *paths, *map(published, paths)]
+    key = hashlib.sha256(repr(question).encode()).digest()
+    if key not in SKOPEO_ANSWERS:
+        SKOPEO_ANSWERS[key] = world.skopeo_takes(f"{name}@{image}")
+    return SKOPEO_ANSWERS[key]
