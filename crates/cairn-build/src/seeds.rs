@@ -54,7 +54,8 @@ pub fn lines(tree: &Tree, targets: &[tree::Name]) -> Result<BTreeMap<tree::Name,
     let order = |of: &[tree::Name]| graph::order(tree, of).map_err(doing("order the packages"));
     let mut own = BTreeMap::new();
     for node in order(targets)? {
-        let lines: Vec<String> = opaque(&tree.packages[&node.name])?.iter().map(Opaque::line).collect();
+        let line = |one: &Opaque| one.line() + if one.compiler { " (a starting compiler)" } else { "" };
+        let lines: Vec<String> = opaque(&tree.packages[&node.name])?.iter().map(line).collect();
         own.insert(node.name, lines);
     }
     let below = |target: &tree::Name| {
