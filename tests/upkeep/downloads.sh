@@ -28,6 +28,13 @@ check "the environment overrides it" fetch slow
 "$cairn" --quiet fetch --set-mirror ''
 check "and it can be removed" "$cairn" fetch
 
+mapfile -t lines < <(for number in {1..20}; do
+    printf 'ADD --checksum=sha256:%064d ${DEBIAN_MIRROR}/pool/down/%d /\n' "$number" "$number"
+done)
+package core/many 1 "${lines[@]}"
+echo 'Acquire::Retries "0";' >>"$APT_CONFIG"
+check_status "apt's mirror is left alone when it is down" 1 'left alone after: 502' "$cairn" fetch
+
 new_tree cache
 package core/home 1 'COPY --chown=1000:1000 Containerfile /home/'
 package core/user 1 'COPY --from=core/home /home /home'

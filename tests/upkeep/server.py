@@ -5,6 +5,7 @@ The first part of a path selects a behaviour:
     /together/   answers only when four requests are waiting
     /single/     refuses a request while it serves another
     /busy/       refuses for a second after the first request, with Retry-After: 0
+    /down/       always fails with 502, anywhere in the path
     /slow/       adds 100 ms to each request
 """
 
@@ -38,6 +39,9 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 
     def do_GET(self) -> None:
         behaviour = self.path.split("/")[1]
+        if "/down/" in self.path:
+            self.send_error(502)
+            return
         if behaviour in ("together", "single", "busy", "slow"):
             self.path = self.path.removeprefix(f"/{behaviour}")
         if not self.is_refused(behaviour):

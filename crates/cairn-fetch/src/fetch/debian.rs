@@ -159,6 +159,10 @@ fn with_backoff(
         result = helper(url, checksum, part, progress);
         match &result {
             Err(error) if error.is_refusal() => slot.refused(error, BACKOFF, None),
+            Err(error @ AttemptError::Apt(reason)) if is_unreachable(reason) => {
+                hosts.failed(url, error);
+                break;
+            }
             _ => {
                 slot.answered();
                 break;
@@ -166,6 +170,13 @@ fn with_backoff(
         }
     }
     result
+}
+
+/// Whether apt has given up on a host, after its own retries.
+fn is_unreachable(reason: &str) -> bool {
+    ["Could not connect", "Unable to connect", "Could not resolve", "Temporary failure", "502", "504"]
+        .iter()
+        .any(|start| reason.starts_with(start))
 }
 
 fn helper(url: &str, checksum: &Digest, part: &Path, progress: OnProgress<'_>) -> Result<(), AttemptError> {
