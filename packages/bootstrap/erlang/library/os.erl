@@ -1,0 +1,5 @@
+%% Programs see no environment.
+-module(os).
+
+getenv(_) -> false.
+type() -> {unix, linux}.
