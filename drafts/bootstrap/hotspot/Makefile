@@ -14,6 +14,8 @@ SOURCES := $(sort $(shell find $(ROOTS) -name '*.cpp' -o -name '*.S' | grep -v $
 # These cannot be: their private names clash with a neighbour's.
 CLASHING := jvm sharedRuntimeTrans sharedRuntimeTrig symbolTable templateTable_x86 universalUpcallHandler_x86_64
 SINGLE := $(filter %.S $(foreach name,$(CLASHING),%/$(name).cpp),$(SOURCES))
+# This part of JVMTI is needed even when the feature is disabled.
+SINGLE += $(HOTSPOT)/share/prims/jvmtiDeferredUpdates.cpp
 JOINED := $(filter-out $(SINGLE),$(SOURCES))
 OBJECTS := $(addsuffix .o,$(basename $(SINGLE))) $(addsuffix unit.o,$(sort $(dir $(JOINED))))
 

@@ -4,15 +4,14 @@ import java.nio.charset.Charset;
 import java.nio.charset.spi.CharsetProvider;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 
 /** Provides only ASCII, Latin-1 and UTF-8. */
 public class StandardCharsets extends CharsetProvider {
     public Charset charsetForName(String name) {
-        return switch (name.toUpperCase(Locale.ROOT)) {
-            case "US-ASCII", "ASCII", "ANSI_X3.4-1968" -> US_ASCII.INSTANCE;
-            case "ISO-8859-1", "8859_1" -> ISO_8859_1.INSTANCE;
-            case "UTF-8", "UTF8" -> UTF_8.INSTANCE;
+        return switch (name) {
+            case "US-ASCII", "us-ascii", "ASCII", "ascii", "ANSI_X3.4-1968" -> US_ASCII.INSTANCE;
+            case "ISO-8859-1", "iso-8859-1", "8859_1" -> ISO_8859_1.INSTANCE;
+            case "UTF-8", "utf-8", "UTF8" -> UTF_8.INSTANCE;
             default -> null;
         };
     }
