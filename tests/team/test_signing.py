@@ -19,6 +19,7 @@ class Sets(unittest.TestCase):
         team.define("core/ssl", "fixed")
         team.turn("ada", "cairn build --update && cairn sign --as ada --propose")
         team.pull("bob")
+        team.run("bob", "cairn review --since HEAD ssl")
         team.run("bob", "cairn sign --as bob --review", 2)
         shown = team.run("bob", "cairn review")
         self.assertIn("-first\n+fixed\n", shown)

@@ -93,6 +93,10 @@ impl Reading<'_> {
         };
         OUT.heading(&format!("read? {}", subject.definition));
         println!("cairn sign --as {} --review {name}", self.person.as_deref().unwrap_or("PERSON"));
+        // An arbitrary revision may hide changes, so such a review is signed only by name.
+        if since.is_some() {
+            return Ok(());
+        }
         let mut shown = Shown::read(store);
         shown.add(self.person.as_deref(), &subject);
         shown.save()
