@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import re
 import shutil
 
 from world import ENVIRONMENT, WORK, World, published
@@ -28,12 +29,23 @@ def remember_gpg() -> None:
     ENVIRONMENT["PATH"] = f"{script.parent}:{ENVIRONMENT['PATH']}"
 
 
+def policy_for(world: World, image: str) -> object:
+    """The exported policy, with the rules for other digests and for tags reduced to their distinct forms."""
+
+    def members(pairs: list[tuple[str, object]]) -> list[tuple[str, str]]:
+        assert len(dict(pairs)) == len(pairs), "skopeo refuses a key that appears twice"
+        other = rf"(?!{image[7:]})[0-9a-f]{{64}}$|:[0-9]+$"
+        return sorted({(re.sub(other, "*", key), repr(value)) for key, value in pairs})
+
+    return json.loads((world.export / "policy-with-keys.json").read_text(), object_pairs_hook=members)
+
+
 def skopeo_takes(world: World, name: str, image: str) -> bool:
-    """The question is the whole policy and every file that skopeo can ask for."""
+    """The question is the policy and every file that skopeo can ask for."""
     paths = ["/v2/", f"/extensions/v2/{name}/signatures/{image}", f"/v2/{name}/manifests/{image}"]
     manifest = json.loads(published(paths[-1]))
     paths += [f"/v2/{name}/blobs/{blob['digest']}" for blob in (manifest["config"], *manifest["layers"])]
-    question = [(world.export / "policy-with-keys.json").read_bytes(), *paths, *map(published, paths)]
+    question = [policy_for(world, image), *paths, *map(published, paths)]
     key = hashlib.sha256(repr(question).encode()).digest()
     if key not in SKOPEO_ANSWERS:
         SKOPEO_ANSWERS[key] = world.skopeo_takes(f"{name}@{image}")
