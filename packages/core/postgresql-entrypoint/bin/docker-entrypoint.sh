@@ -20,6 +20,7 @@ prepare() {
     ignored POSTGRES_INITDB_XLOGDIR 'Set POSTGRES_INITDB_WALDIR.'
     docker_create_db_directories
     run_first_start_if_needed "$@"
+    check_version "$PGDATA"
     check_collations "${@:2}"
 }
 
