@@ -67,7 +67,8 @@ class Php(ServiceTest):
         for package in top.glob("*.deb"):
             run("dpkg-deb", "--extract", package, top)
         run("chown", "-R", "82:82", top)
-        volumes = [f"--volume={top}{path}:{path}" for path in ("/etc/mediawiki", "/usr/share/mediawiki", "/var/lib/mediawiki")]
+        paths = [f"{parent}/mediawiki" for parent in ("/etc", "/usr/share", "/var/cache", "/var/lib")]
+        volumes = [f"--volume={top}{path}:{path}" for path in paths]
         volumes.append(f"--volume={top}/usr/share/mediawiki:{ROOT}")
         web = self.nginx(*volumes)
         database = self.launch("--env=POSTGRES_USER=wiki", "--env=POSTGRES_PASSWORD=secret", pallet="postgresql", beside=web)
@@ -79,6 +80,7 @@ class Php(ServiceTest):
             " --dbpass secret --server http://127.0.0.1 --scriptpath '' --confpath /etc/mediawiki"
             " --pass a-long-password Example admin"
         )
+        php.sh("echo '$wgShowExceptionDetails = true;' >> /etc/mediawiki/LocalSettings.php")
         web.sh("curl -fs 127.0.0.1/api.php -d 'action=edit&format=json&title=Bread&token=%2B%5C' -d \"text='''Rye''' loaf\"")
         self.assertIn("<b>Rye</b> loaf", web.sh("curl -sL '127.0.0.1/index.php?title=Bread'"))
         self.assertIn("Bread", database.sh("psql -U wiki -c 'SELECT page_title FROM mediawiki.page'"))
