@@ -15,6 +15,9 @@ pub fn check(args: &Build) -> Result<()> {
     if args.update {
         return Err(Failure::usage("a stage has no digest to record").hint(hint));
     }
+    if args.dry_run {
+        return Err(Failure::usage("--dry-run plans only whole packages").hint(hint));
+    }
     if args.how.engine != EngineName::Embedded {
         return Err(Failure::usage("only cairn's own engine builds a single stage").hint(hint));
     }
