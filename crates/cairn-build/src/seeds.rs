@@ -1,6 +1,6 @@
 //! The opaque bytes that an image rests on.
 //!
-//! Opaque is what a person cannot read: a file of a definition that is no UTF-8 text or
+//! Opaque is what a person cannot read: a file of a definition that is not UTF-8 text or
 //! has control characters, every image from outside the tree, and what a package's file
 //! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
 //! tree or in a source archive with a stated hash.

@@ -5,7 +5,7 @@
 case ${1-}:${2-} in
 caddy:run | caddy:start | caddy:file-server | caddy:reverse-proxy)
     require_writable "$XDG_DATA_HOME/caddy"
-    check_volume fail "$XDG_DATA_HOME/caddy" /var/lib/caddy /root/.local/share/caddy /data/data
+    check_volume fail "$XDG_DATA_HOME/caddy" /var/lib/caddy ~root/.local/share/caddy /data/data
     ;;
 esac
 exec "$@"
