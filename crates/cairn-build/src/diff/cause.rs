@@ -8,6 +8,8 @@ use std::fmt;
 
 /// How far around the difference is looked.
 const AROUND: usize = 40;
+const MONTHS: [&str; 12] =
+    ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
 
 /// What is known to have been different on purpose; the first build's value stands first.
 #[derive(Clone, Debug, Default)]
@@ -116,11 +118,17 @@ pub fn guess(a: &[u8], b: &[u8], offset: usize, known: &Known) -> Cause {
     if paths == Some(Cause::TemporaryName) && temporary(&word_a) && temporary(&word_b) {
         return Cause::TemporaryName;
     }
-    if is_time(&near_a) && is_time(&near_b) || binary_time(a, b, offset, known) {
-        return Cause::Time;
-    }
-    if is_kernel(&near_a) && is_kernel(&near_b) && word_a != word_b {
+    if is_version(a, offset)
+        && is_version(b, offset)
+        && (about_kernels(&near_a, &word_a) || about_kernels(&near_b, &word_b))
+    {
         return Cause::Kernel;
+    }
+    // A date that merely stands nearby explains nothing.
+    let (token_a, token_b) = (token(a, offset, b""), token(b, offset, b""));
+    let is_date = is_date_part(&token_a) && is_date_part(&token_b) && is_time(&near_a) && is_time(&near_b);
+    if is_date || is_year(&token_a) && is_year(&token_b) || binary_time(a, b, offset, known) {
+        return Cause::Time;
     }
     if let Some(cause) = paths {
         return cause;
@@ -137,6 +145,7 @@ pub fn guess(a: &[u8], b: &[u8], offset: usize, known: &Known) -> Cause {
         return Cause::Processors;
     }
     match () {
+        () if lower.contains("memtotal") => Cause::Unknown,
         () if is_random(&word_a, &word_b) || noise(a, b, offset) => Cause::Random,
         () if offset == a.len() || offset == b.len() => Cause::Length,
         () => Cause::Unknown,
@@ -239,13 +248,12 @@ fn binary_time(a: &[u8], b: &[u8], offset: usize, known: &Known) -> bool {
 
 /// Whether a text holds a date, a time of day, or seconds since 1970 of this century.
 fn is_time(text: &str) -> bool {
-    const MONTHS: [&str; 12] =
-        ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
     let numbers: Vec<&str> =
         text.split(|c: char| !c.is_ascii_digit()).filter(|digits| !digits.is_empty()).collect();
     let year = numbers.iter().any(|digits| digits.len() == 4 && digits.starts_with("20"));
-    let seconds = numbers.iter().any(|digits| digits.len() == 10 && "12".contains(&digits[..1]));
-    let day = numbers.iter().any(|digits| digits.len() == 8 && digits.starts_with("20"));
+    let seconds =
+        numbers.iter().any(|digits| matches!(digits.len(), 10 | 13 | 19) && "12".contains(&digits[..1]));
+    let day = numbers.iter().any(|digits| matches!(digits.len(), 8 | 12 | 14) && digits.starts_with("20"));
     let clock = text
         .as_bytes()
         .windows(5)
@@ -256,16 +264,43 @@ fn is_time(text: &str) -> bool {
         || year && (MONTHS.iter().any(|month| text.contains(month)) || text.contains(['-', '/']))
 }
 
-/// Whether a text holds three numbers with points between them, as kernels are named.
-fn is_kernel(text: &str) -> bool {
-    let version = |word: &str| {
-        let parts: Vec<&str> = word.split(['.', '-']).collect();
-        parts.len() >= 3
-            && parts[..3]
-                .iter()
-                .all(|p| !p.is_empty() && p.len() < 4 && p.bytes().all(|b| b.is_ascii_digit()))
+/// The letters, digits and `more` characters around `offset`.
+fn token(bytes: &[u8], offset: usize, more: &[u8]) -> String {
+    let part = |byte: &&u8| byte.is_ascii_alphanumeric() || more.contains(byte);
+    let before = bytes[..offset].iter().rev().take(AROUND).take_while(part).count();
+    let after = bytes[offset..].iter().take(AROUND).take_while(part).count();
+    String::from_utf8_lossy(&bytes[offset - before..offset + after]).into_owned()
+}
+
+fn is_year(token: &str) -> bool {
+    token.parse::<u32>().is_ok_and(|year| (2015..2045).contains(&year))
+}
+
+/// A number, or the name of a month or a weekday.
+fn is_date_part(token: &str) -> bool {
+    let mut names = MONTHS.iter().chain(&["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"]);
+    token.bytes().all(|byte| byte.is_ascii_digit() || b"TZv".contains(&byte))
+        || names.any(|name| token.contains(name))
+}
+
+/// Whether `offset` is in a word that has three small numbers with points between them.
+fn is_version(bytes: &[u8], offset: usize) -> bool {
+    let has_three = |part: &str| {
+        let numbers: Vec<&str> = part.split('.').collect();
+        numbers.len() >= 3
+            && numbers[..3].iter().all(|number| number.len() < 4 && number.parse::<u32>().is_ok())
     };
-    text.split(|c: char| c.is_whitespace() || "\"'()".contains(c)).any(version)
+    token(bytes, offset, b".-").split('-').any(has_three)
+}
+
+/// Whether a version is that of a kernel, by the text near it or by its ending.
+fn about_kernels(near: &str, word: &str) -> bool {
+    let endings =
+        ["-elsewhere", "-generic", "-amd64", "-arm64", "-arch", "-lts", "-aws", "-azure", "-WSL", ".x86_64"];
+    let near = near.to_lowercase();
+    word.starts_with("2.6.")
+        || endings.iter().any(|ending| word.contains(ending))
+        || ["linux", "kernel", "uname"].iter().any(|noun| near.contains(noun))
 }
 
 /// Paths that part; in their last name if one folder has them both.
