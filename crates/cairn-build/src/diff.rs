@@ -11,6 +11,7 @@
 //! that has a path counts. If these are all the same, the layers that differ are named.
 
 mod cause;
+mod locate;
 mod part;
 
 use std::cell::Cell;
@@ -29,8 +30,6 @@ pub use cause::{Cause, Known};
 
 /// Files up to this size are compared byte by byte.
 const MAX_COMPARED: u64 = 256 << 20;
-/// How much of each side is shown.
-const SHOWN: usize = 32;
 
 /// Why two images could not be compared.
 #[derive(Debug, thiserror::Error)]
@@ -274,16 +273,7 @@ fn bytes(first: (Side<'_>, &File), second: (Side<'_>, &File), known: &Known) -> 
         return Ok(Change::Large { first: first.1.digest, second: second.1.digest });
     }
     let (a, b) = (read(first.0, first.1)?, read(second.0, second.1)?);
-    let offset = a.iter().zip(&b).position(|(a, b)| a != b).unwrap_or(a.len().min(b.len()));
-    let shown = |bytes: &[u8]| {
-        // From the beginning of the word in which they part.
-        let word = bytes[..offset].iter().rev().take(SHOWN / 2);
-        let from = offset - word.take_while(|byte| byte.is_ascii_graphic()).count();
-        bytes[from..(offset + SHOWN).min(bytes.len())].to_vec()
-    };
-    let part = part::name(&a, offset);
-    let cause = if part::is_time(&a, offset) { Cause::Time } else { cause::guess(&a, &b, offset, known) };
-    Ok(Change::Content { part, offset: offset as u64, first: shown(&a), second: shown(&b), cause })
+    Ok(locate::change(&a, &b, known))
 }
 
 /// The bytes of one file.

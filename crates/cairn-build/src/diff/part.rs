@@ -4,6 +4,8 @@
 //! `libx.a` is in *member x.o*, and there in *.rodata*. A file that cannot be read as what
 //! it seems to be has no parts; that is no error.
 
+use std::ops::Range;
+
 /// The parts around the byte at `offset`, outermost first, joined by commas.
 pub fn name(file: &[u8], offset: usize) -> String {
     let mut parts = Vec::new();
@@ -27,6 +29,29 @@ pub fn is_time(file: &[u8], offset: usize) -> bool {
         (file, offset) = (&file[start..end], offset - start);
     }
     false
+}
+
+/// The sections of a program, or the members of an `ar` or tar archive, with their places.
+pub fn all(file: &[u8]) -> Vec<(String, Range<usize>)> {
+    if file.starts_with(b"\x7fELF") {
+        return sections(file).unwrap_or_default();
+    }
+    let (mut at, header, padding) = match file.starts_with(b"!<arch>\n") {
+        true => (8, 60, 2),
+        false if file.get(257..262) == Some(b"ustar") => (0, 512, 512),
+        false => return Vec::new(),
+    };
+    let mut found = Vec::new();
+    // Each look starts from the beginning, so their number is limited.
+    for _ in 0..4096 {
+        at += header;
+        let Some(Part { name, inside, .. }) = part(file, at) else { break };
+        if let Some((start, end)) = inside {
+            found.push((name, start..end));
+            at = end.next_multiple_of(padding);
+        }
+    }
+    found
 }
 
 /// One of them.
@@ -103,8 +128,15 @@ fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap_or_default().trim_end()
 }
 
-/// ELF, of either width, little-endian.
 fn section(file: &[u8], offset: usize) -> Option<Part> {
+    match sections(file)?.into_iter().find(|(_, range)| range.contains(&offset)) {
+        Some((name, _)) => Part::header(&name, false),
+        None => Part::header(if offset < 64 { "ELF header" } else { "outside every section" }, false),
+    }
+}
+
+/// ELF, of either width, little-endian.
+fn sections(file: &[u8]) -> Option<Vec<(String, Range<usize>)>> {
     let wide = *file.get(4)? == 2;
     let word = if wide { 8 } else { 4 };
     let (table, size, count, names) = if wide { (40, 58, 60, 62) } else { (32, 46, 48, 50) };
@@ -120,16 +152,18 @@ fn section(file: &[u8], offset: usize) -> Option<Part> {
         Some((start, end))
     };
     const NO_BITS: usize = 8;
+    let mut found = Vec::new();
     for n in 1..count {
         let (start, end) = range(n)?;
-        if number(file, header(n)?.checked_add(4)?, 4)? == NO_BITS || !(start..end).contains(&offset) {
+        if number(file, header(n)?.checked_add(4)?, 4)? == NO_BITS || end > file.len() {
             continue;
         }
         let name = range(names)?.0.checked_add(number(file, header(n)?, 4)?)?;
         let name = file.get(name..)?.split(|byte| *byte == 0).next()?;
-        return Part::header(&format!("section {}", String::from_utf8_lossy(name)), false);
+        found
+            .push((format!("section {}", String::from_utf8_lossy(&name[..name.len().min(200)])), start..end));
     }
-    Part::header(if offset < 64 { "ELF header" } else { "outside every section" }, false)
+    Some(found)
 }
 
 /// A little-endian number of `size` bytes.
