@@ -3,13 +3,11 @@
 //! It shares init's memory until then, but not its files, and gives up here what it can never
 //! take back. An ordinary user's already lives in a user namespace below init's.
 
-use std::io::IoSlice;
-use std::os::fd::{BorrowedFd, RawFd};
+use std::os::fd::RawFd;
 
 use libc::{c_int, c_void};
 use rustix::fs::{CWD, Mode, OFlags, ResolveFlags, fchown, openat, openat2};
 use rustix::io::Errno;
-use rustix::net::{SendAncillaryBuffer, SendAncillaryMessage, SendFlags, sendmsg};
 use rustix::process::{Gid, Uid, getpid, setrlimit, setsid, umask};
 use rustix::thread::{
     CapabilitySet, CapabilitySets, remove_capability_from_bounding_set, set_capabilities, set_no_new_privs,
@@ -103,17 +101,9 @@ fn prepare(handover: &Handover<'_>) -> Result<(), Failure> {
     sys::default_signals();
     set_no_new_privs(true).at(Step::Filter)?;
     let filter = sys::install_filter(plan.filter).at(Step::Filter)?;
-    hand_over(sys::borrow(handover.ready), sys::borrow(filter)).at(Step::Filter)?;
+    crate::rights::send(sys::borrow(handover.ready), sys::borrow(filter)).at(Step::Filter)?;
     sys::block_signals(0);
     Ok(())
-}
-
-fn hand_over(socket: BorrowedFd<'_>, fd: BorrowedFd<'_>) -> Result<(), Errno> {
-    let fds = [fd];
-    let mut space = [std::mem::MaybeUninit::uninit(); rustix::cmsg_space!(ScmRights(1))];
-    let mut rights = SendAncillaryBuffer::new(&mut space);
-    rights.push(SendAncillaryMessage::ScmRights(&fds));
-    sendmsg(socket, &[IoSlice::new(b"f")], &mut rights, SendFlags::NOSIGNAL).map(|_| ())
 }
 
 /// Inside the root filesystem only: a link of `/proc` could lead out of it.

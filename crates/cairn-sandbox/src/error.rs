@@ -6,6 +6,9 @@ use std::path::PathBuf;
 /// A failure of the sandbox or of its request, as opposed to one of the command.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
+    /// The command was to have a network.
+    #[error("the network for RUN needs passt (package passt) and access to /dev/net/tun: {0}")]
+    Network(io::Error),
     /// A field of the request that cannot be right.
     #[error("{field}: {problem}")]
     Request {

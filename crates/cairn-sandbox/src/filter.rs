@@ -19,6 +19,7 @@ use libc::sock_filter;
 use crate::seccomp_rules::{
     EVERYWHERE, I386, NEWEST, PRIVATE, ROOTLESS, Rule, Then, USERS, VARIED, When, X86_64,
 };
+use crate::seccomp_rules::{STAT, UNAME};
 
 type Program = Vec<sock_filter>;
 
@@ -43,13 +44,21 @@ pub struct Kind {
     pub private: bool,
     /// Init answers for the clock.
     pub varied: bool,
+    /// Init answers `uname`.
+    pub uname: bool,
 }
 
 /// The filter for a build.
 pub fn program(kind: Kind) -> &'static [sock_filter] {
-    static BUILT: [OnceLock<Program>; 16] = [const { OnceLock::new() }; 16];
-    let parts =
-        [(kind.rootless, ROOTLESS), (kind.user, USERS), (kind.private, PRIVATE), (kind.varied, VARIED)];
+    static BUILT: [OnceLock<Program>; 64] = [const { OnceLock::new() }; 64];
+    let parts = [
+        (kind.rootless, ROOTLESS),
+        (kind.user, USERS),
+        (kind.private, PRIVATE),
+        (kind.varied, VARIED),
+        (kind.rootless || kind.varied, STAT),
+        (kind.uname, UNAME),
+    ];
     let number = parts.iter().rev().fold(0, |number, (wanted, _)| 2 * number + usize::from(*wanted));
     BUILT[number].get_or_init(|| {
         let more = parts.iter().filter(|(wanted, _)| *wanted).flat_map(|(_, rules)| *rules);
@@ -253,7 +262,7 @@ mod tests {
         }
     }
 
-    const ALL: Kind = Kind { rootless: true, user: true, private: true, varied: true };
+    const ALL: Kind = Kind { rootless: true, user: true, private: true, varied: true, uname: true };
     const ALLOW: u32 = libc::SECCOMP_RET_ALLOW;
     const ASK: u32 = libc::SECCOMP_RET_USER_NOTIF;
     const fn errno(n: i32) -> u32 {

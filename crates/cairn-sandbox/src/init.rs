@@ -3,16 +3,12 @@
 //!
 //! A copy of the caller, so nothing here may allocate, lock or panic.
 
-use std::io::IoSliceMut;
 use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::fs::CWD;
 use rustix::io::{Errno, dup3};
-use rustix::net::{
-    AddressFamily, RecvAncillaryBuffer, RecvAncillaryMessage, RecvFlags, SocketFlags, SocketType, recvmsg,
-    socket_with, socketpair,
-};
+use rustix::net::{AddressFamily, RecvFlags, SocketFlags, SocketType, socket_with, socketpair};
 use rustix::pipe::{PipeFlags, pipe_with};
 use rustix::process::{
     DumpableBehavior, Pid, Resource, Rlimit, Signal, WaitOptions, getrlimit, set_dumpable_behavior,
@@ -52,6 +48,9 @@ fn live(plan: &mut Plan) -> Result<(), Failure> {
     if let Some(group) = plan.group {
         rustix::io::write(sys::borrow(group), b"0").at(Step::Ceiling)?;
         sys::hide_control_groups().at(Step::Ceiling)?;
+    }
+    if let Some(caller) = &plan.network {
+        crate::network::create_interface(caller.as_fd()).at(Step::Network)?;
     }
     descriptors(plan).at(Step::Descriptors)?;
     // For whoever looks at the host's processes.
@@ -132,7 +131,7 @@ fn move_to(fd: &mut OwnedFd, number: RawFd) -> Result<(), Errno> {
 
 fn loopback() -> Result<(), Errno> {
     let socket = socket_with(AddressFamily::INET, SocketType::DGRAM, SocketFlags::CLOEXEC, None)?;
-    sys::loopback_up(&socket)
+    sys::net::bring_up(&socket, b"lo")
 }
 
 fn start(plan: &mut Plan, proc: OwnedFd, first: OwnedFd) -> Result<(), Failure> {
@@ -289,18 +288,12 @@ impl Watch<'_> {
     /// What the command's process has said, if anything.
     fn hear(&self) -> Option<Heard> {
         let mut bytes = [0u8; 8];
-        let mut space = [std::mem::MaybeUninit::uninit(); rustix::cmsg_space!(ScmRights(1))];
-        let mut rights = RecvAncillaryBuffer::new(&mut space);
-        let flags = RecvFlags::DONTWAIT | RecvFlags::CMSG_CLOEXEC;
-        let said = recvmsg(&self.ready, &mut [IoSliceMut::new(&mut bytes)], &mut rights, flags).ok()?;
-        for message in rights.drain() {
-            if let RecvAncillaryMessage::ScmRights(mut fds) = message {
-                let listener = fds.next()?;
-                sys::answer_in_place(listener.as_fd());
-                return Some(Heard::Listener(listener));
-            }
+        let (length, listener) = crate::rights::receive(self.ready.as_fd(), &mut bytes, RecvFlags::DONTWAIT)?;
+        if let Some(listener) = listener {
+            sys::answer_in_place(listener.as_fd());
+            return Some(Heard::Listener(listener));
         }
-        (said.bytes == bytes.len()).then(|| Heard::Failure(Word::from_bytes(bytes)))
+        (length == bytes.len()).then(|| Heard::Failure(Word::from_bytes(bytes)))
     }
 
     /// Whether the command has all the processes it may: by their number, or because the

@@ -10,20 +10,19 @@ use libc::sock_filter;
 use rustix::process::{Gid, Resource, Rlimit};
 
 use crate::error::Error;
+use crate::machine;
 use crate::request::{Mount, Request};
 use crate::rlimit;
 use crate::sys::Strings;
 use crate::work_dir::{Workplace, overlay_of};
-use crate::{cpus, filter, program};
+use crate::{filter, program};
 
 /// Where Docker looks when an image sets no PATH.
 const DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-const LAWS: [(&str, &str); 3] = [("LC_ALL", "C"), ("TZ", "UTC"), ("SOURCE_DATE_EPOCH", "0")];
+const LOCALE: [(&str, &str); 2] = [("LC_ALL", "C"), ("TZ", "UTC")];
 /// overlayfs takes 500; the lowest is ours.
 const MOST_LAYERS: usize = 490;
 const STACK: usize = 64 * 1024;
-/// A flag of personality(2) that the libc crate lacks for musl.
-const UNAME26: u32 = 0x0002_0000;
 
 /// All that init and the command need.
 #[derive(Debug)]
@@ -53,8 +52,10 @@ pub struct Plan {
     /// A directory of the host that memory may cover.
     pub work: CString,
     pub mounts: Vec<MountPlan>,
-    pub cpuinfo: Vec<u8>,
-    pub stat: Vec<u8>,
+    pub proc_files: Vec<(&'static std::ffi::CStr, String)>,
+    pub uname: Option<Vec<u8>>,
+    /// Takes the descriptor of the network interface, if there is to be one.
+    pub network: Option<OwnedFd>,
 
     /// The program of [`program::start`], and its arguments.
     pub first: Vec<u8>,
@@ -78,6 +79,8 @@ pub struct Plan {
     pub filter: &'static [sock_filter],
     /// Seconds.
     pub clock_ahead: u32,
+    /// Files that are older than this were not written by a command.
+    pub first_run: i64,
     pub reversed_directories: bool,
     /// Leave the order of names to the kernel.
     pub disk_order: bool,
@@ -131,7 +134,7 @@ impl Plan {
     pub fn new(request: &Request, place: &Workplace, report: OwnedFd) -> Result<Plan, Error> {
         check(request)?;
         let rootless = !rustix::process::geteuid().is_root();
-        let env = environment(&request.env);
+        let env = environment(&request.env, request.fixed_locale);
         // As the kernel has them.
         let mut groups = request.groups.clone();
         groups.sort_unstable();
@@ -156,8 +159,9 @@ impl Plan {
             overlay_work: host_path("work", &place.overlay())?,
             work: host_path("work", place.dir())?,
             mounts: mount_plans(&request.mounts)?,
-            cpuinfo: cpus::cpuinfo(request.cpus).into_bytes(),
-            stat: cpus::stat(request.cpus).into_bytes(),
+            proc_files: machine::proc_files(request),
+            uname: machine::uname(request),
+            network: None,
             first: program::start(),
             argv: arguments(&request.argv, &env)?,
             env: strings("env", env.into_iter().map(|(name, value)| format!("{name}={value}")))?,
@@ -182,8 +186,10 @@ impl Plan {
                 user: rootless && request.uid != 0,
                 private: rootless && request.uid != 0 && request.below.private,
                 varied: request.conditions.need_answers(),
+                uname: machine::uname(request).is_some(),
             }),
             clock_ahead: request.conditions.clock_ahead,
+            first_run: first_run(),
             reversed_directories: request.conditions.reversed_directories,
             disk_order: request.conditions.disk_order && !request.conditions.reversed_directories,
             cpus: request.cpus,
@@ -265,9 +271,9 @@ fn arguments(argv: &[String], env: &[(String, String)]) -> Result<Strings, Error
     Ok(Strings::new(all))
 }
 
-fn environment(env: &[(String, String)]) -> Vec<(String, String)> {
+fn environment(env: &[(String, String)], fixed_locale: bool) -> Vec<(String, String)> {
     let mut env = env.to_vec();
-    for (name, value) in LAWS {
+    for (name, value) in LOCALE.into_iter().filter(|_| fixed_locale).chain([("SOURCE_DATE_EPOCH", "0")]) {
         if !env.iter().any(|(known, _)| known == name) {
             env.push((name.to_owned(), value.to_owned()));
         }
@@ -288,14 +294,7 @@ fn programs(name: &str, env: &[(String, String)]) -> Result<Vec<CString>, Error>
 }
 
 fn persona(request: &Request) -> u32 {
-    let mut persona = 0;
-    if !request.conditions.aslr {
-        persona |= libc::ADDR_NO_RANDOMIZE as u32;
-    }
-    if request.conditions.old_kernel_name {
-        persona |= UNAME26;
-    }
-    persona
+    if request.conditions.aslr { 0 } else { libc::ADDR_NO_RANDOMIZE as u32 }
 }
 
 fn init_maps() -> [Vec<u8>; 2] {
@@ -362,6 +361,12 @@ fn folder_of(source: &Path) -> (&Path, &OsStr) {
     }
 }
 
+/// When this process first ran a command, in seconds since 1970, by the clock that dates files.
+fn first_run() -> i64 {
+    static TIME: std::sync::OnceLock<i64> = std::sync::OnceLock::new();
+    *TIME.get_or_init(|| crate::sys::clock(libc::CLOCK_REALTIME_COARSE as u32).map_or(0, |time| time[0]))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -415,7 +420,7 @@ mod tests {
 
     #[test]
     fn the_laws_are_added_but_never_override() {
-        let env = environment(&[("TZ".into(), "Europe/Oslo".into())]);
+        let env = environment(&[("TZ".into(), "Europe/Oslo".into())], true);
         let text: Vec<String> = env.iter().map(|(n, v)| format!("{n}={v}")).collect();
         assert_eq!(text, ["TZ=Europe/Oslo", "LC_ALL=C", "SOURCE_DATE_EPOCH=0"]);
     }

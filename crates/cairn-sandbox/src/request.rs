@@ -34,8 +34,7 @@ pub struct Request {
     pub below: Below,
     /// Program and arguments. A name without `/` is looked up in the `PATH` of `env`.
     pub argv: Vec<String>,
-    /// The whole environment, in order. `LC_ALL=C`, `TZ=UTC` and
-    /// `SOURCE_DATE_EPOCH=0` are added where they are missing.
+    /// The whole environment, in order. `SOURCE_DATE_EPOCH=0` is added if it is missing.
     pub env: Vec<(String, String)>,
     /// Absolute directory inside the sandbox; it must exist.
     pub cwd: String,
@@ -49,6 +48,10 @@ pub struct Request {
     pub mounts: Vec<Mount>,
     /// How many processors the command sees, at least 1.
     pub cpus: u32,
+    /// Lets the command reach other hosts. See also [`crate::resolver_files`].
+    pub network: bool,
+    /// Adds `LC_ALL=C` and `TZ=UTC` to an environment that lacks them.
+    pub fixed_locale: bool,
     /// Ceilings on what the command may use.
     pub limits: Limits,
     /// Takes what the command prints, through a pipe. `None` discards it.
@@ -77,6 +80,8 @@ impl Request {
             groups: Vec::new(),
             mounts: Vec::new(),
             cpus: 1,
+            network: false,
+            fixed_locale: true,
             limits: Limits::default(),
             log: None,
             terminal: None,
@@ -182,11 +187,10 @@ pub struct Conditions {
     pub aslr: bool,
     /// File mode creation mask the command starts with.
     pub umask: u32,
-    /// Let `uname` report a 2.6 kernel, so that a build that records the host's
-    /// kernel version shows itself.
+    /// Let `uname` and `/proc` report a 2.6 kernel and more memory, to expose a build that records them.
     pub old_kernel_name: bool,
-    /// Seconds by which the wall clock that programs read is ahead. The times that the
-    /// kernel gives to files stay true, and so do clocks that only measure.
+    /// Seconds by which the wall clock that programs read is ahead. So are the times of files that
+    /// commands have written. Clocks that only measure stay true.
     pub clock_ahead: u32,
     /// List directories in the opposite order.
     pub reversed_directories: bool,

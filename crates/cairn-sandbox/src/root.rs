@@ -361,10 +361,10 @@ fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, Fail
         Err(Errno::NOENT) => {}
         other => other.at(Step::Proc)?,
     }
-    for (name, contents) in [(c"cpuinfo", &plan.cpuinfo), (c"stat", &plan.stat)] {
+    for (name, contents) in &plan.proc_files {
         let flags = OFlags::CREATE | OFlags::EXCL | OFlags::WRONLY | OFlags::CLOEXEC;
         let file = openat(dev, c".proc", flags, Mode::from_raw_mode(0o444)).at(Step::Proc)?;
-        write_all(&file, contents).at(Step::Proc)?;
+        write_all(&file, contents.as_bytes()).at(Step::Proc)?;
         drop(file);
         cover(dev, c".proc", &proc, name).at(Step::Proc)?;
         unlinkat(dev, c".proc", AtFlags::empty()).at(Step::Proc)?;

@@ -56,7 +56,13 @@ pub fn run(request: &Request) -> Result<Outcome, Error> {
         check_group(request)?;
     }
     let log = Log::new(request, &mut plan)?;
-    carry_out(plan, request, ours, log)
+    if !request.network {
+        return carry_out(plan, request, ours, log);
+    }
+    crate::network::serve(|socket| {
+        plan.network = Some(socket);
+        carry_out(plan, request, ours, log)
+    })
 }
 
 fn carry_out(
@@ -208,6 +214,7 @@ impl Heard {
                     _ => Refusal::SystemCall(rule.name),
                 });
             }
+            Report::Address { .. } if request.network => {}
             Report::Address { bytes } => self.tried = Some(Refusal::Network(address(bytes))),
             Report::Left { names } => {
                 let names = names.split(|&byte| byte == 0).filter(|name| !name.is_empty());
@@ -302,6 +309,7 @@ fn check_group(request: &Request) -> Result<(), Error> {
 fn explain(step: Option<Step>, index: usize, source: io::Error, request: &Request) -> Error {
     let target = |index: usize| request.mounts.get(index).map_or("", |mount| mount.target()).to_owned();
     match step {
+        Some(Step::Network) => Error::Network(source),
         Some(Step::ProcPoint) => Error::MountPoint { path: "/proc".into(), source },
         Some(Step::DevPoint) => Error::MountPoint { path: "/dev".into(), source },
         Some(Step::MountPoint) => Error::MountPoint { path: target(index), source },

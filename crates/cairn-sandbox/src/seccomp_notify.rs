@@ -115,6 +115,7 @@ impl<'a> Answers<'a> {
                 self.note_multiplexed(call);
                 Answer::Continue
             }
+            Question::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
             Question::Processors => call.processors(self.plan.cpus),
             Question::Groups { narrow } => call.groups(&self.plan.groups, narrow),
             Question::Clock(form) => self.clock(form, call),
@@ -299,8 +300,14 @@ impl<'a> Answers<'a> {
         {
             return Answer::Error(errno);
         }
-        let seen = self.owners.of(&file, &stat);
-        if seen == (Seen { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0 {
+        let on_disk = Seen { uid: stat.st_uid, gid: stat.st_gid, special: 0 };
+        let seen = if self.plan.rootless { self.owners.of(&file, &stat) } else { on_disk };
+        let is_own =
+            seen == (Seen { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0;
+        let shift = self
+            .shift()
+            .filter(|shift| shift.recent.contains(&stat.st_ctime) && stat.st_dev != self.owners.proc_device);
+        if shift.is_none() && (is_own || !self.plan.rootless) {
             return Answer::Continue;
         }
         let layout = match (to, call.narrow, wide) {
@@ -309,14 +316,14 @@ impl<'a> Answers<'a> {
             (_, true, true) => Layout::Narrow64,
             (_, true, false) => Layout::Narrow,
         };
-        let told = match stat::describe(&file, layout, seen) {
-            Ok(told) => told,
-            Err(errno) => return Answer::Error(errno),
-        };
-        match sys::write_memory(call.pid, call.arg(to), told.as_bytes()) {
-            Ok(written) if written == told.as_bytes().len() => Answer::Value(0),
-            _ => Answer::Error(Errno::FAULT),
-        }
+        stat::describe(&file, layout, seen, shift.as_ref())
+            .map_or_else(Answer::Error, |told| call.give(to, told.as_bytes()))
+    }
+
+    fn shift(&self) -> Option<stat::Shift> {
+        let seconds = Some(i64::from(self.plan.clock_ahead)).filter(|seconds| *seconds != 0)?;
+        let [now, _] = sys::clock(libc::CLOCK_REALTIME as u32).ok()?;
+        Some(stat::Shift { recent: self.plan.first_run..=now, seconds })
     }
 
     /// What the command's user may not do fails here; the rest is the kernel's.
@@ -375,6 +382,14 @@ impl Call<'_> {
     fn arg(&self, n: usize) -> u64 {
         let value = self.args.get(n).copied().unwrap_or(0);
         if self.narrow { value & 0xffff_ffff } else { value }
+    }
+
+    /// Writes the result to the address in argument `n`.
+    fn give(&self, n: usize, bytes: &[u8]) -> Answer {
+        match sys::write_memory(self.pid, self.arg(n), bytes) {
+            Ok(written) if written == bytes.len() => Answer::Value(0),
+            _ => Answer::Error(Errno::FAULT),
+        }
     }
 
     /// A string of the calling process.

@@ -80,6 +80,8 @@ pub enum Question {
     /// What every program does right after it has started: the moment to make its vDSO,
     /// which tells the time without a call, use calls.
     Started,
+    /// The names of the kernel and the machine.
+    Uname,
 }
 
 /// How a call names a file: by arguments, each by its number.
@@ -309,15 +311,6 @@ pub const ROOTLESS: &[Rule] = &[
     when("open", 2, 5, &[When::AnyBit { arg: 1, mask: CREATE }, When::AnyBit { arg: 2, mask: SPECIAL }], Then::Ask(Question::Create { file: Named::PATH, flags: Some(1), mode: 2 })),
     when("openat", 257, 295, &[When::AnyBit { arg: 2, mask: CREATE }, When::AnyBit { arg: 3, mask: SPECIAL }], Then::Ask(Question::Create { file: at(0, 1), flags: Some(2), mode: 3 })),
     when("creat", 85, 8, &[When::AnyBit { arg: 1, mask: SPECIAL }], Then::Ask(Question::Create { file: Named::PATH, flags: None, mode: 1 })),
-    rule("stat", 4, 106, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: false })),
-    rule("lstat", 6, 107, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: false })),
-    rule("fstat", 5, 108, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: false })),
-    rule("newfstatat", 262, NO, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: false })),
-    rule("stat64", NO, 195, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: true })),
-    rule("lstat64", NO, 196, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: true })),
-    rule("fstat64", NO, 197, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: true })),
-    rule("fstatat64", NO, 300, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: true })),
-    rule("statx", 332, 383, Then::Ask(Question::Stat { file: at(0, 1).flags(2), to: 4, wide: true })),
     rule("rename", 82, 38, Then::Ask(Question::Change(&[(Named::LINK, Need::Take), (Named::path(1).itself(), Need::Name)]))),
     rule("renameat", 264, 302, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
     rule("renameat2", 316, 353, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
@@ -384,9 +377,26 @@ pub const VARIED: &[Rule] = &[
     rule("set_thread_area", 205, 243, Then::Ask(Question::Started)),
 ];
 
+/// For runs in which the owners or times of files are not what the kernel says.
+#[rustfmt::skip]
+pub const STAT: &[Rule] = &[
+    rule("stat", 4, 106, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: false })),
+    rule("lstat", 6, 107, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: false })),
+    rule("fstat", 5, 108, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: false })),
+    rule("newfstatat", 262, NO, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: false })),
+    rule("stat64", NO, 195, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: true })),
+    rule("lstat64", NO, 196, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: true })),
+    rule("fstat64", NO, 197, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: true })),
+    rule("fstatat64", NO, 300, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: true })),
+    rule("statx", 332, 383, Then::Ask(Question::Stat { file: at(0, 1).flags(2), to: 4, wide: true })),
+];
+
+/// For runs that are shown another kernel.
+pub const UNAME: &[Rule] = &[rule("uname", 63, 122, Then::Ask(Question::Uname))];
+
 /// All rules there are.
 pub fn all() -> impl Iterator<Item = &'static Rule> {
-    EVERYWHERE.iter().chain(ROOTLESS).chain(USERS).chain(PRIVATE).chain(VARIED)
+    EVERYWHERE.iter().chain(ROOTLESS).chain(USERS).chain(PRIVATE).chain(VARIED).chain(STAT).chain(UNAME)
 }
 
 /// The rule behind a deferred call, as the filter chose it: the first of that number

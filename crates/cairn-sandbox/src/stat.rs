@@ -77,14 +77,39 @@ impl Told {
     }
 }
 
+/// How a second build sees the files that it has changed: dated by its clock, and on another disk.
+pub struct Shift {
+    /// Times that the kernel gave. A time that a command set from its clock is ahead already.
+    pub recent: std::ops::RangeInclusive<i64>,
+    pub seconds: i64,
+}
+
+impl Shift {
+    /// `times` and `blocks` are the offsets of 64-bit fields.
+    fn apply(&self, bytes: &mut [u8], times: &[usize], blocks: usize) {
+        let mut change = |at: usize, to: &dyn Fn(i64) -> i64| {
+            if let Some(field) = bytes[at..].first_chunk_mut() {
+                *field = to(i64::from_le_bytes(*field)).to_le_bytes();
+            }
+        };
+        for at in times {
+            change(*at, &|time| if self.recent.contains(&time) { time + self.seconds } else { time });
+        }
+        change(blocks, &|blocks| blocks + 8);
+    }
+}
+
 /// Describe an open file.
-pub fn describe(file: &OwnedFd, layout: Layout, seen: Seen) -> Result<Told, Errno> {
+pub fn describe(file: &OwnedFd, layout: Layout, seen: Seen, shift: Option<&Shift>) -> Result<Told, Errno> {
     let mut told = Told { bytes: [0; 256], length: 256 };
     if let Layout::Extended { mask } = layout {
         sys::describe_more(file, mask, &mut told.bytes)?;
         put(&mut told.bytes, 20, seen.uid);
         put(&mut told.bytes, 24, seen.gid);
         told.bytes[29] |= (seen.special >> 8) as u8;
+        if let Some(shift) = shift {
+            shift.apply(&mut told.bytes, &[64, 80, 96, 112], 48);
+        }
         return Ok(told);
     }
     let mut wide = [0u8; 144];
@@ -92,6 +117,9 @@ pub fn describe(file: &OwnedFd, layout: Layout, seen: Seen) -> Result<Told, Errn
     put(&mut wide, 28, seen.uid);
     put(&mut wide, 32, seen.gid);
     wide[25] |= (seen.special >> 8) as u8;
+    if let Some(shift) = shift {
+        shift.apply(&mut wide, &[72, 88, 104], 64);
+    }
     let (fields, length) = match layout {
         Layout::Narrow64 => (NARROW_64, 96),
         Layout::Narrow => (NARROW, 64),

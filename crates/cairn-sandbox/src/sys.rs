@@ -12,6 +12,8 @@ use rustix::io::Errno;
 use rustix::mm::{MapFlags, MremapFlags, ProtFlags, mmap_anonymous, mremap, munmap};
 use rustix::process::{Pid, WaitOptions};
 
+pub mod net;
+
 pub type Result<T> = std::result::Result<T, Errno>;
 
 #[cfg(not(all(target_os = "linux", target_arch = "x86_64")))]
@@ -277,18 +279,6 @@ pub fn set_domain_name(name: &[u8]) -> Result<()> {
 pub fn personality(persona: u32) -> Result<()> {
     // SAFETY: takes no pointer.
     unsafe { call(libc::SYS_personality, [persona as usize, 0, 0, 0, 0, 0]) }?;
-    Ok(())
-}
-
-/// Bring the loopback interface of this network namespace up.
-pub fn loopback_up(socket: impl AsFd) -> Result<()> {
-    // struct ifreq: 16 bytes of name, then a union of 24 whose first member here is flags.
-    let mut request = [0u8; 40];
-    request[..2].copy_from_slice(b"lo");
-    request[16..18].copy_from_slice(&((libc::IFF_UP | libc::IFF_RUNNING) as u16).to_ne_bytes());
-    let args = [fd_arg(socket), libc::SIOCSIFFLAGS as usize, request.as_ptr() as usize, 0, 0, 0];
-    // SAFETY: the kernel reads 40 bytes of `request`.
-    unsafe { call(libc::SYS_ioctl, args) }?;
     Ok(())
 }
 

@@ -187,6 +187,8 @@ impl Request {
             groups: self.groups.clone(),
             mounts,
             cpus: circumstances.cpus,
+            network: false,
+            fixed_locale: true,
             limits: circumstances.limits.clone(),
             log: Some(places.log),
             terminal: None,
