@@ -51,8 +51,10 @@ def serve(answer: Callable[[str], bytes | None]) -> str:
         def handle(self) -> None:
             try:
                 # Clients try TLS first.
-                if self.rfile.peek(1)[:1] == b"G":
+                if self.rfile.peek(1)[:1] in (b"G", b"H"):
                     super().handle()
+                else:
+                    self.wfile.write(b"HTTP/1.0 400 Bad Request\r\n\r\n")
             except ConnectionError:
                 pass
 
@@ -63,7 +65,10 @@ def serve(answer: Callable[[str], bytes | None]) -> str:
             self.send_header("X-Registry-Supports-Signatures", "1")
             self.send_header("Content-Length", str(len(body or b"")))
             self.end_headers()
-            self.wfile.write(body or b"")
+            if self.command == "GET":
+                self.wfile.write(body or b"")
+
+        do_HEAD = do_GET
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()

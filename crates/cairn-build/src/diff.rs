@@ -116,9 +116,9 @@ impl fmt::Display for Difference {
 pub(crate) struct File {
     pub(crate) entry: tar::Entry,
     pub(crate) digest: Digest,
-    layer: Digest,
+    pub(crate) layer: Digest,
     /// Where in the layer its content begins.
-    offset: u64,
+    pub(crate) offset: u64,
 }
 
 /// All differences, sorted by path. `known` says in what the two builds were made to differ.
@@ -164,6 +164,8 @@ fn config(first: &Image, second: &Image, found: &mut Vec<Difference>) {
         ("ports", a.exposed_ports != b.exposed_ports),
         ("volumes", a.volumes != b.volumes),
         ("shell", a.shell != b.shell),
+        ("health check", a.healthcheck != b.healthcheck),
+        ("author", a.author != b.author),
         ("stop signal", a.stop_signal != b.stop_signal),
         ("history", a.history != b.history),
         ("number of layers", first.layers.len() != second.layers.len()),
@@ -193,6 +195,11 @@ impl<R: Read> Read for Hashed<'_, R> {
 
 /// The files of an image by path. Every byte of the layers is hashed.
 pub(crate) fn files(side: Side<'_>) -> Result<BTreeMap<Vec<u8>, File>, Error> {
+    read_files(side, false)
+}
+
+/// The same; with `unlinked`, a hard link is a copy of its file.
+pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<BTreeMap<Vec<u8>, File>, Error> {
     let mut files: BTreeMap<Vec<u8>, File> = BTreeMap::new();
     for layer in &side.image.layers {
         let layer = layer.digest;
@@ -212,7 +219,15 @@ pub(crate) fn files(side: Side<'_>) -> Result<BTreeMap<Vec<u8>, File>, Error> {
             let offset = at.get();
             let mut hasher = Hasher::new();
             io::copy(&mut reader, &mut hasher).map_err(failed)?;
-            let file = File { digest: hasher.finish().0, layer, offset, entry };
+            let mut file = File { digest: hasher.finish().0, layer, offset, entry };
+            if let Kind::Hardlink { target } = &file.entry.kind
+                && let Some(first) = files.get(target).filter(|_| unlinked)
+            {
+                file = File { entry: tar::Entry { path: file.entry.path, ..first.entry.clone() }, ..*first };
+            }
+            if file.entry.kind != Kind::Dir {
+                remove_inside(&mut files, &file.entry.path);
+            }
             files.insert(file.entry.path.clone(), file);
         }
         io::copy(&mut hashed, &mut io::sink()).map_err(failed)?;

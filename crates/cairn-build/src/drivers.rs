@@ -102,6 +102,9 @@ pub struct Order<'a> {
 
 /// Builds the plan and gives the layers of its last stage, in the store.
 pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
+    if let Some(reason) = out_of_scope(order.package) {
+        return Err(DriverError::Refused(reason));
+    }
     check(order.package, order.plan)?;
     let (below, steps) = wanted(order)?;
     let tmp = order.store.tmp_dir()?;
@@ -134,12 +137,20 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
 
 /// Why the engines cannot be asked to build `plan`, if they cannot.
 pub fn refuses(package: &Package, plan: &Plan, store: &Store) -> Result<Option<String>, DriverError> {
+    if let Some(reason) = out_of_scope(package) {
+        return Ok(Some(reason));
+    }
     if let Err(unsupported) = check(package, plan) {
         return Ok(Some(unsupported.to_string()));
     }
     let tmp = store.tmp_dir()?;
     let script = foreign::Script::new(tmp.path())?;
     Ok(script.translate(&without_modes(&package.recipe.text, plan))?)
+}
+
+fn out_of_scope(package: &Package) -> Option<String> {
+    let reason = "cairn does not drive other engines for applications or pinned images; docs/applications.md has the Docker command";
+    (package.application.is_some() || package.pins().next().is_some()).then(|| reason.to_owned())
 }
 
 /// What the engines do in different ways, so that nobody could compare the result.
@@ -167,7 +178,7 @@ fn has_archive(package: &Package) -> bool {
 }
 
 /// The stages whose steps make the layers of the image, lowest first.
-fn layered(plan: &Plan) -> Vec<usize> {
+pub(crate) fn layered(plan: &Plan) -> Vec<usize> {
     let below = |place: &usize| match plan.stages[*place].base {
         Base::Stage(below) => Some(below),
         Base::Scratch | Base::Image(_) => None,
@@ -191,7 +202,7 @@ fn wanted<'a>(order: &Order<'a>) -> Result<(Vec<image::Layer>, Vec<&'a Step>), D
 }
 
 /// The package as somebody with the usual umask has it: a definition digest knows two modes.
-fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
+pub(crate) fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
     fs::create_dir_all(target)?;
     for entry in &package.files {
         let to = target.join(&entry.path);

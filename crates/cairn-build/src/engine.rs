@@ -21,6 +21,7 @@ mod build;
 mod context;
 mod copies;
 mod finished;
+pub mod last_build;
 pub mod logs;
 mod order;
 mod package;
@@ -65,7 +66,7 @@ use pulled::Alone;
 pub use shell::{Shell, ShellEnd, Streams};
 pub use stage::StepTime;
 
-/// How a build is done. None of it reaches a result.
+/// How a build is done. Except for the network, none of it reaches a result.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// Packages built at once.
@@ -87,6 +88,10 @@ pub struct Options {
     /// stock engines do it. Otherwise only whether a file is executable counts, which
     /// is what a definition digest knows: the rest depends on who checked it out.
     pub exact_modes: bool,
+    /// An application's RUN lines get a network, unless they say otherwise. Such results are kept apart.
+    pub network: bool,
+    /// Variables such as `HTTPS_PROXY` for those lines.
+    pub proxies: Vec<(String, String)>,
 }
 
 impl Default for Options {
@@ -100,6 +105,8 @@ impl Default for Options {
             update: false,
             foreign: None,
             exact_modes: false,
+            network: false,
+            proxies: Vec::new(),
         }
     }
 }

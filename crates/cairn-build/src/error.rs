@@ -279,6 +279,14 @@ impl StepFailure {
                 Some(error.remedy().unwrap_or_else(|| doctor.to_owned()))
             }
             cause if is_full(cause) => Some(FULL.to_owned()),
+            Cause::Command { refusal: Some(cairn_sandbox::Refusal::Network(_)), .. }
+                if package.group() == cairn_core::tree::application::GROUP =>
+            {
+                Some(
+                    "add --allow-network, or take dependencies from a lock file: docs/applications.md"
+                        .to_owned(),
+                )
+            }
             Cause::Command { .. } => {
                 Some(format!("cairn log {package}\ncairn shell {package}:{}", self.stage))
             }

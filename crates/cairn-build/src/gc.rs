@@ -1,5 +1,6 @@
 //! Garbage collection: what the package trees that use a store still need.
 
+use crate::engine::last_build;
 use crate::engine::roots_except;
 use crate::progress::Silent;
 use crate::{Engine, Options};
@@ -8,6 +9,7 @@ use cairn_core::graph;
 use cairn_core::report::Report;
 use cairn_core::store::{Freed, Kept, Store};
 use cairn_core::text::visible;
+use cairn_core::tree::application;
 use cairn_core::tree::{Name, StatCache, Tree};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -42,6 +44,14 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Rep
             continue;
         }
         let shown = visible(root.display().to_string());
+        let last_build = last_build::key(&root);
+        if root.exists() && store.get_step(&last_build).is_ok_and(|record| record.is_some()) {
+            kept.roots.push(last_build);
+            kept.logs.insert(application::log_name(&root).flat());
+            if !application::is_tree(&root) {
+                continue;
+            }
+        }
         if root.join("packages").is_dir() {
             match other(&root, &store).and_then(|engine| keep(&engine, &mut kept, report)) {
                 Ok(readable) => {

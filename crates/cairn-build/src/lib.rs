@@ -37,11 +37,13 @@ pub mod files;
 pub mod drivers;
 
 pub mod error;
+pub mod pinned;
 pub mod progress;
 pub mod sources;
 
 pub mod engine;
 
+pub mod contents;
 pub mod diff;
 pub mod gc;
 pub mod listing;

@@ -8,7 +8,6 @@
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::graph;
-use cairn_core::plan::ImageRef;
 use cairn_core::text::{count, is_text, visible, without_mark};
 use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
 use std::collections::BTreeMap;
@@ -68,8 +67,17 @@ pub fn lines(tree: &Tree, targets: &[tree::Name]) -> Result<BTreeMap<tree::Name,
 /// What lies below an image, itself included.
 pub struct Below {
     pub found: Vec<Opaque>,
-    pub definitions: usize,
-    pub sources: usize,
+    /// Each with its number of sources.
+    pub definitions: BTreeMap<tree::Name, usize>,
+}
+
+impl Below {
+    /// Adds what lies below one of its pins.
+    pub fn add(&mut self, mut other: Below) {
+        other.found.retain(|new| self.found.iter().all(|known| known.place != new.place));
+        self.found.extend(other.found);
+        self.definitions.extend(other.definitions);
+    }
 }
 
 pub fn below(tree: &Tree, target: &tree::Name) -> Result<Below> {
@@ -79,8 +87,9 @@ pub fn below(tree: &Tree, target: &tree::Name) -> Result<Below> {
     for node in &order {
         found.extend(opaque(&tree.packages[&node.name])?);
     }
-    let sources = order.iter().map(|node| tree.packages[&node.name].needs.sources.len()).sum();
-    Ok(Below { found, definitions: order.len(), sources })
+    let definitions =
+        order.iter().map(|node| (node.name.clone(), tree.packages[&node.name].needs.sources.len())).collect();
+    Ok(Below { found, definitions })
 }
 
 /// What one package adds.
@@ -91,24 +100,24 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
         let path = package.dir.join(&file.path);
         let bytes = fs::read(&path).map_err(doing(format!("read {}", path.display())))?;
         if !is_text(&bytes) {
-            let place = format!("packages/{}/{}", package.name, file.path);
+            let place = package.path_of(&file.path);
             let (bytes, digest) = (Some(bytes.len() as u64), Some(digest));
             found.push(Opaque { place, bytes, digest, what: String::new(), compiler: false });
         }
     }
-    for image in package.foreign_images() {
-        if let ImageRef::Digest { name, digest } = image {
-            let what = "an image from outside the tree".to_owned();
-            found.push(Opaque {
-                place: name.clone(),
-                bytes: None,
-                digest: Some(*digest),
-                what,
-                compiler: false,
-            });
-        }
+    for (name, digest) in package.pins().filter(|(name, _)| !package.is_lock(name)) {
+        let what = "opaque: an image from outside the tree".to_owned();
+        found.push(Opaque {
+            place: name.to_owned(),
+            bytes: None,
+            digest: Some(digest),
+            what,
+            compiler: false,
+        });
     }
-    found.extend(installed(package)?);
+    if package.application.is_none() {
+        found.extend(installed(package)?);
+    }
     Ok(found)
 }
 

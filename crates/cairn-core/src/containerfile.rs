@@ -43,4 +43,4 @@ pub(crate) use heredoc::is_mark;
 pub(crate) use parse::mount::kind as mount_kind;
 pub use parse::mount::{MOUNT_KEYS, mount_fields};
 pub(crate) use parse::nearest;
-pub use parse::{MAX_SIZE, parse};
+pub use parse::{MAX_SIZE, parse, parse_application};

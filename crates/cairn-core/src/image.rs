@@ -19,9 +19,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::digest::Digest;
 
-pub use read::{Error, MAX_DOCUMENT, MAX_LAYERS, config_of, read};
+pub use read::{Error, MAX_DOCUMENT, MAX_LAYERS, config_of, read, read_foreign_config};
 pub(crate) use write::platform;
-pub use write::{Assembled, assemble, index};
+pub use write::{Assembled, assemble, assemble_on, index};
 
 /// Media type of a manifest.
 pub const MANIFEST_TYPE: &str = "application/vnd.oci.image.manifest.v1+json";
@@ -58,9 +58,23 @@ pub struct Config {
     /// BuildKit sets it with every CMD; it has no meaning on Linux but is hashed.
     pub args_escaped: bool,
     pub shell: Option<Vec<String>>,
+    pub healthcheck: Option<Healthcheck>,
+    pub author: String,
     /// One entry for each instruction that BuildKit records, oldest first.
     pub history: Vec<History>,
 }
+
+/// Docker's `HEALTHCHECK`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Healthcheck {
+    /// `NONE`, or `CMD` or `CMD-SHELL` and the command.
+    pub test: Vec<String>,
+    /// Four durations in nanoseconds and the number of retries; 0 is unset.
+    pub numbers: [i64; 5],
+}
+
+/// What a config calls [`Healthcheck::numbers`].
+const HEALTHCHECK_NUMBERS: [&str; 5] = ["Interval", "Timeout", "StartPeriod", "StartInterval", "Retries"];
 
 /// What one instruction did, in BuildKit's wording.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

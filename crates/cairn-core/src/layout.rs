@@ -135,7 +135,13 @@ struct Reference {
 
 impl Reference {
     fn parse(name: &str) -> Result<Reference, Error> {
-        let (repository, tag) = name.split_once(':').unwrap_or((name, "latest"));
+        let (repository, tag) =
+            name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((name, "latest"));
+        let path =
+            match repository.split_once('/').and_then(|(host, path)| Some((host.split_once(':')?, path))) {
+                Some(((host, port), path)) if port.parse::<u16>().is_ok() => format!("{host}/{path}"),
+                _ => repository.to_owned(),
+            };
         let component = |part: &str| {
             let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
             let inner = |byte: u8| plain(byte) || matches!(byte, b'.' | b'_' | b'-');
@@ -146,7 +152,7 @@ impl Reference {
         let tag_ok = (1..=128).contains(&tag.len())
             && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
             && !tag.starts_with(['.', '-']);
-        if repository.len() > 200 || !repository.split('/').all(component) || !tag_ok {
+        if repository.len() > 200 || !path.split('/').all(component) || !tag_ok {
             return Err(Error::Name { name: name.to_owned() });
         }
         Ok(Reference { repository: repository.to_owned(), tag: tag.to_owned() })
@@ -159,7 +165,11 @@ impl Reference {
 
     /// For Podman and containerd, which take one name.
     fn with_registry(&self) -> String {
-        let registry = if self.repository.starts_with(LOCAL) { "" } else { "docker.io/" };
+        let registry = match self.repository.split_once('/') {
+            Some((host, _)) if host == "localhost" || host.contains(['.', ':']) => "",
+            Some(_) => "docker.io/",
+            None => "docker.io/library/",
+        };
         format!("{registry}{}:{}", self.repository, self.tag)
     }
 
@@ -279,4 +289,9 @@ pub fn tag(version: &str) -> String {
         1..=128 => tag,
         _ => format!("{tag:.111}-{:.16}", Digest::of(version.as_bytes()).hex()),
     }
+}
+
+/// Fails if [`export`] would not take this name.
+pub fn check_name(name: &str) -> Result<(), Error> {
+    Reference::parse(name).map(drop)
 }

@@ -26,7 +26,8 @@ use crate::digest::Digest;
 use crate::image::Config;
 use crate::name::Name;
 
-pub use eval::{Needs, Source, needs, plan};
+pub(crate) use eval::stage_index;
+pub use eval::{Needs, Source, expand_global, needs, plan};
 pub use registry::{Entry, Registry};
 pub use stages::parse_image;
 
@@ -137,6 +138,8 @@ pub struct Run {
     pub cwd: String,
     /// Who runs it. Without a group: the one of `/etc/passwd`, otherwise 0.
     pub user: Account,
+    /// It gets a network if the build allows one. Never in a package.
+    pub wants_network: bool,
     /// In the order of the flags.
     pub mounts: Vec<RunMount>,
     /// Files that must exist read-only in `/dev/pipes` with mode 0755 while it runs
@@ -166,7 +169,7 @@ pub enum MountKind {
         /// Absolute path in `from`.
         source: String,
     },
-    /// A directory that may outlive the step. A pure engine starts it empty each time.
+    /// A directory that may outlive the step. It is empty at the start of every build.
     Cache {
         /// Equal ids share the directory; the target path unless given.
         id: String,

@@ -4,6 +4,11 @@
 pub trait Report {
     /// Progress or a remark, for standard error.
     fn note(&self, text: &str);
+
+    /// Something that the user should act on.
+    fn warn(&self, text: &str) {
+        self.note(&format!("Warning: {text}"));
+    }
 }
 
 impl<F: Fn(&str)> Report for F {

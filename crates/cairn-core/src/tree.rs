@@ -19,9 +19,11 @@
 //! size, times and inode, so that a tree in which nothing changed is only looked at,
 //! neither read nor parsed.
 
+pub mod application;
 mod cache;
 mod configs;
 mod load;
+mod reach;
 mod read;
 mod recipe;
 mod summary;
@@ -38,6 +40,7 @@ pub use crate::name::{BadName, Name};
 pub use cache::StatCache;
 pub use configs::Configs;
 pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
+pub use reach::Reach;
 pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;
 pub use summary::summary;
@@ -72,6 +75,10 @@ pub struct Package {
     pub needs: Needs,
     /// Build arguments it was planned with.
     pub args: Arc<BTreeMap<String, String>>,
+    /// Lines for the definition digest that come from outside its files, such as an application's target.
+    pub settings: Vec<String>,
+    /// `None` for a package in a tree.
+    pub application: Option<Arc<application::Application>>,
 }
 
 /// One entry of a context.
@@ -103,6 +110,21 @@ pub enum FileKind {
 }
 
 impl Package {
+    /// Whether a pin with this name stands for one of its lock files, and not for an image.
+    pub fn is_lock(&self, name: &str) -> bool {
+        self.application.as_ref().is_some_and(|application| application.locks.contains_key(name))
+    }
+
+    /// One of its files, as a path from the top of the repository.
+    pub fn path_of(&self, file: &str) -> String {
+        if self.application.is_some() { file.to_owned() } else { format!("packages/{}/{file}", self.name) }
+    }
+
+    /// The name under which its logs are kept. Applications in different directories may share a name.
+    pub fn log_name(&self) -> Name {
+        if self.application.is_some() { application::log_name(&self.dir) } else { self.name.clone() }
+    }
+
     /// The packages of the tree it is built from, sorted.
     pub fn dependencies(&self) -> Vec<&Name> {
         fn package(image: &ImageRef) -> Option<&Name> {
@@ -114,10 +136,12 @@ impl Package {
         self.needs.images.keys().filter_map(package).collect()
     }
 
-    /// The images it rests on that this tree does not build, sorted.
-    pub fn foreign_images(&self) -> Vec<&ImageRef> {
-        let is_foreign = |image: &&ImageRef| matches!(image, ImageRef::Digest { .. });
-        self.needs.images.keys().filter(is_foreign).collect()
+    /// The names and digests of the images that it uses and this tree does not build, sorted.
+    pub fn pins(&self) -> impl Iterator<Item = (&str, Digest)> {
+        self.needs.images.keys().filter_map(|image| match image {
+            ImageRef::Digest { name, digest } => Some((name.as_str(), *digest)),
+            ImageRef::Package(_) => None,
+        })
     }
 }
 
@@ -146,6 +170,22 @@ impl Tree {
     pub fn stand_in(&mut self, name: &Name, other: &Name) {
         let other = Package { name: name.clone(), ..self.packages[other].clone() };
         self.packages.insert(name.clone(), other);
+    }
+
+    /// Adds a package that is a pinned image and nothing else, to stand in for `name`. The error says what would be right.
+    pub fn add_image(&mut self, name: &Name, image: &str) -> Result<Name, String> {
+        let text = format!("FROM {}\n", crate::plan::parse_image(image)?);
+        let kind = FileKind::File { digest: Digest::of(text.as_bytes()), executable: false };
+        let recipe = LazyRecipe::parse("--build-context", text).map_err(|error| error.to_string())?;
+        let package = Package {
+            name: format!("pinned/{}", name.flat()).parse().map_err(|error: BadName| error.to_string())?,
+            needs: crate::plan::needs(&recipe, &BTreeMap::new()).map_err(|error| error.to_string())?,
+            recipe,
+            containerfile: FileEntry { path: RECIPE.to_owned(), kind },
+            files: Vec::new(),
+            ..self.packages[name].clone()
+        };
+        Ok(self.packages.entry(package.name.clone()).or_insert(package).name.clone())
     }
 
     /// The packages that name `name` directly, sorted.

@@ -112,7 +112,11 @@ fn spans(recipe: &Recipe) -> Vec<Span> {
                 Kind::Copy(copy) => transfer(&copy.transfer, &mut word),
                 Kind::Add(add) => transfer(&add.transfer, &mut word),
                 Kind::Run(run) => run.heredocs.iter().for_each(|doc| word(&doc.text())),
-                Kind::Cmd(_) | Kind::Entrypoint(_) | Kind::Shell(_) => {}
+                Kind::Cmd(_)
+                | Kind::Entrypoint(_)
+                | Kind::Shell(_)
+                | Kind::Healthcheck(_)
+                | Kind::Maintainer(_) => {}
             }
         }
     }

@@ -32,7 +32,23 @@ pub fn pull(store: &Store, places: &[String], manifest: &Digest, output: &dyn Re
     Err(problems.into_iter().fold(failure, Failure::cause))
 }
 
-fn from(
+/// A small file of a published directory, or of its address.
+pub fn document(store: &Store, place: &str, path: &str) -> std::result::Result<Vec<u8>, String> {
+    let (location, limit) = (format!("{}/{path}", place.trim_end_matches('/')), 4 * MAX_DOCUMENT as u64);
+    let directory = store.tmp_dir().map_err(|e| e.to_string())?;
+    let file =
+        if place.contains("://") { directory.path().join("document") } else { location.clone().into() };
+    if place.contains("://") {
+        fetch::limited(&location, &file, limit, &mut |_| {}).map_err(|e| format!("{path}: {e}"))?;
+    }
+    if !file.metadata().is_ok_and(|meta| meta.is_file() && meta.len() <= limit) {
+        return Err(format!("it has no file {path}"));
+    }
+    fs::read(file).map_err(|e| format!("{path}: {e}"))
+}
+
+/// The same as [`pull`] from a single place.
+pub fn from(
     store: &Store,
     place: &str,
     manifest: &Digest,

@@ -19,6 +19,7 @@ mod context;
 pub mod deletions;
 pub mod file_type;
 mod licence;
+pub mod linkage;
 pub mod lint;
 pub mod lock;
 pub mod mirror_table;

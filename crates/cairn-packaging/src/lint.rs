@@ -1,10 +1,12 @@
 //! What a package does not do as the others do.
 //!
-//! Five parts: the definition and its test ([`definition`]), archives that it shares with other
+//! Six parts: the definition and its test ([`definition`]), archives that it shares with other
 //! definitions ([`shared_archives`]), what nobody can read
-//! in its sources ([`sources`]), what does not belong into its image ([`image`]), and,
+//! in its sources ([`sources`]), what does not belong into its image ([`image`]),
+//! whether images that were copied together fit ([`assembly`]), and,
 //! only if asked, dependencies that it builds without ([`unneeded`]).
 
+pub mod assembly;
 pub mod definition;
 pub mod image;
 pub mod shared_archives;

@@ -9,8 +9,8 @@
 //! Only what a registry has can be fetched by name: a Git repository or another folder in a lock file is an
 //! error that names it, but for the project's own packages, which are in its source archive.
 
-mod npm;
-mod python;
+pub mod npm;
+pub mod python;
 
 use crate::guess::is_version;
 use cairn_core::digest::Digest;

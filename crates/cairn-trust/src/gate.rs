@@ -8,6 +8,7 @@ mod published;
 
 use crate::folder::{Evidence, FolderError};
 use crate::judge::Judge;
+use crate::pins::Pin;
 use crate::quorum::Question;
 use crate::roots::Unaccepted;
 use crate::subject::{self, Subject};
@@ -38,6 +39,8 @@ pub struct Gate {
     unrecorded_input: BTreeMap<Name, Name>,
     /// Only in a gate without a tree: the packages that the publisher no longer records.
     dropped: Option<BTreeSet<Name>>,
+    /// What each package pins of other publishers.
+    pins: BTreeMap<Name, Vec<Pin>>,
     current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
@@ -94,7 +97,7 @@ impl Gate {
                     "trust/ has no root document, but one was seen here before",
                 )
                 .cause(format!("{} remembers it", state.file.display()))
-                .hint("git checkout -- trust    # for another project, use a CAIRN_HOME of its own"));
+                .hint("git checkout -- trust"));
             }
             Err(error) => return Err(Failure::from(&error)),
         };
@@ -116,10 +119,32 @@ impl Gate {
             recorded,
             unrecorded_input: BTreeMap::new(),
             dropped: None,
+            pins: BTreeMap::new(),
             current: RefCell::default(),
             older: RefCell::default(),
             versions: RefCell::default(),
             whole_snapshots: RefCell::default(),
+        }
+    }
+
+    /// The gate in which a package is also no better than the images that it pins.
+    pub fn with_pins(self, pins: BTreeMap<Name, Vec<Pin>>) -> Gate {
+        Gate { pins, current: RefCell::default(), older: RefCell::default(), ..self }
+    }
+
+    pub fn pins(&self, name: &Name) -> &[Pin] {
+        self.pins.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    /// `definition` is the text of an older definition; without it, the current one is meant.
+    fn inherit_from_pins(&self, verdict: &mut Verdict, name: &Name, definition: Option<&str>) {
+        let is_used = |pin: &&Pin| definition.is_none_or(|text| text.contains(&pin.digest.to_string()));
+        for pin in self.pins(name).iter().filter(is_used).filter(|pin| !pin.verdict.status().keeps_votes()) {
+            verdict.inherit(&pin.name, pin.digest, &pin.verdict);
+            // "Unsigned" would let a tree with signers publish it.
+            if self.judge.is_ok() && verdict.status() == Status::Unsigned {
+                verdict.lower(Status::Unvouched, "an image is trusted only if every image below it is");
+            }
         }
     }
 
@@ -210,12 +235,17 @@ impl Gate {
             };
             return Verdict::new(Status::Refused, [why]);
         };
-        let Ok(judge) = &self.judge else { return Verdict::new(Status::Unsigned, [NO_SIGNERS.to_owned()]) };
+        let Ok(judge) = &self.judge else {
+            let mut verdict = Verdict::new(Status::Unsigned, [NO_SIGNERS.to_owned()]);
+            self.inherit_from_pins(&mut verdict, name, None);
+            return verdict;
+        };
         let question = subject.question(*image, judge.now);
         let mut verdict = judge.judge(&question);
         if verdict.status() == Status::Unvouched {
             self.check_past(judge, &question, &mut verdict);
         }
+        self.inherit_from_pins(&mut verdict, name, None);
         inherit_worst(&mut verdict, &subject.needs, |name, _| self.verdict(name));
         // A tree's definitions name the recorded images by construction. A publisher's need not.
         let is_other = |(name, image): &(&Name, &Digest)| {

@@ -29,6 +29,7 @@ pub mod judge;
 pub mod near_miss;
 mod parallel;
 pub mod people;
+pub mod pins;
 pub mod policy;
 pub mod publisher;
 pub mod quorum;

@@ -29,7 +29,7 @@ pub fn why(trust: &Trust, package: &Package, subject: &Subject) -> Option<String
         let package = Package { files, ..package.clone() };
         names.contains(&definition_digest(&package, &subject.needs))
     };
-    let at = |file: &FileEntry| format!("packages/{}/{}", subject.name, file.path);
+    let at = |file: &FileEntry| package.path_of(&file.path);
     let list = |files: &[&FileEntry]| files.iter().map(|f| at(f)).collect::<Vec<_>>().join(", ");
     for (left_out, others) in without(&package.files) {
         for changed in run_bits(&others) {

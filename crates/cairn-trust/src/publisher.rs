@@ -40,11 +40,7 @@ impl Publisher {
         let host = host.rsplit('@').next().unwrap_or(host).trim_end_matches(":443").trim_end_matches(":80");
         let address = host.to_lowercase() + path;
         let directory = state.join("publishers").join(Digest::of(address.as_bytes()).hex());
-        Publisher {
-            address,
-            state: StateFile { file: directory.join("trust.json"), former: None },
-            directory,
-        }
+        Publisher { address, state: StateFile::at(directory.join("trust.json"), None), directory }
     }
 
     /// Whether a root has been accepted from this address.

@@ -89,6 +89,8 @@ pub struct Reproduction {
     pub platform: String,
     /// Where it was built.
     pub host: Host,
+    /// Its RUN lines were allowed a network: `"network":true` in `optional`.
+    pub network: bool,
 }
 
 /// Who reproduced.

@@ -5,6 +5,9 @@
 //! $CAIRN_HOME/trust.json             where the user chose a folder for all that is cairn's
 //! ```
 //!
+//! That file belongs to the first package tree that is accepted under it, and records which. Every other tree,
+//! and every application, has `projects/HASH.json` beside it, by the hash of its path.
+//!
 //! The default store lies in a cache, which people and programs empty at will: what
 //! protects against a rollback must outlive it. Former versions kept it there; what they
 //! left is moved.
@@ -31,10 +34,42 @@ pub struct TrustState {
 #[derive(Debug)]
 pub struct StateFile {
     pub file: PathBuf,
-    pub former: Option<PathBuf>,
+    former: Option<PathBuf>,
+    /// The hash of the path of the tree that it is about.
+    tree: Option<Digest>,
 }
 
 impl StateFile {
+    pub fn at(file: PathBuf, former: Option<PathBuf>) -> StateFile {
+        StateFile { file, former, tree: None }
+    }
+
+    /// The state of the tree or application at `root`, an absolute path without links.
+    pub fn of(self, root: &Path, is_application: bool) -> StateFile {
+        let tree = Digest::of(root.as_os_str().as_encoded_bytes());
+        let own = self.file.with_file_name(format!("projects/{}.json", tree.hex()));
+        // A released version did not record whose state it kept, so until then it binds every tree.
+        let is_first = self.owner().map_or(!is_application && !own.exists(), |owner| owner == tree);
+        StateFile { tree: Some(tree), ..if is_first { self } else { StateFile::at(own, None) } }
+    }
+
+    fn owner(&self) -> Option<Digest> {
+        let named =
+            |file: &PathBuf| Value::parse(&fs::read(file).ok()?).ok()?.get("tree")?.as_str()?.parse().ok();
+        std::iter::once(&self.file).chain(&self.former).find_map(named)
+    }
+
+    /// Keeps what is new. If nothing is, a file that cannot be written need not get its owner.
+    fn update(&self, accepted: TrustState, known: TrustState) -> Result<()> {
+        if accepted != known {
+            return self.keep(accepted);
+        }
+        if self.owner() != self.tree {
+            let _ = self.keep(accepted);
+        }
+        Ok(())
+    }
+
     /// Keeps what was accepted now, unless another cairn has accepted something newer
     /// meanwhile.
     pub fn keep(&self, accepted: TrustState) -> Result<()> {
@@ -42,9 +77,13 @@ impl StateFile {
         fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
         let lock = File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
         flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
+        if self.owner().is_some_and(|owner| Some(owner) != self.tree) {
+            return Err(Failure::failed(format!("another tree has just taken {}", self.file.display()))
+                .hint("run the command again"));
+        }
         let newest = self.read()?.newer(accepted);
-        if newest != read(&self.file)? {
-            write_whole(&self.file, newest.json().compact().as_bytes())?;
+        if newest != read(&self.file)? || self.owner() != self.tree {
+            write_whole(&self.file, newest.json(self.tree).compact().as_bytes())?;
         }
         match self.former.as_ref().map(fs::remove_file) {
             Some(Err(e)) if e.kind() != std::io::ErrorKind::NotFound => {
@@ -58,16 +97,14 @@ impl StateFile {
     pub(crate) fn remember(&self, judge: &Judge, known: TrustState) -> Result<()> {
         let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
         let accepted = TrustState { root: Some(judge.trust.known), snapshot };
-        if accepted == known { Ok(()) } else { self.keep(accepted) }
+        self.update(accepted, known)
     }
 
     /// The trusted files, followed from the root that was known here. The newest root is remembered.
     pub fn load_trust(&self, tree: &Path, now: i64) -> Result<Trust> {
         let known = self.read()?;
         let trust = Trust::load(&Evidence::tree(tree), known.root, now).map_err(|e| Failure::from(&e))?;
-        if known.root != Some(trust.known) {
-            self.keep(TrustState { root: Some(trust.known), ..known })?;
-        }
+        self.update(TrustState { root: Some(trust.known), ..known }, known)?;
         Ok(trust)
     }
 
@@ -86,13 +123,14 @@ impl TrustState {
         TrustState { root: later_root.or(self.root), snapshot: later_set.or(self.snapshot) }
     }
 
-    fn json(&self) -> Value {
+    fn json(&self, tree: Option<Digest>) -> Value {
         let pair = |number: (&'static str, i64), digest: Digest| {
             Value::object([(number.0, Value::Number(number.1)), ("digest", digest.to_string().into())])
         };
         let mut members = Vec::new();
         members.extend(self.root.map(|r| ("root", pair(("version", r.version), r.digest))));
         members.extend(self.snapshot.map(|s| ("snapshot", pair(("number", s.number), s.digest))));
+        members.extend(tree.map(|tree| ("tree", tree.to_string().into())));
         Value::object(members)
     }
 }

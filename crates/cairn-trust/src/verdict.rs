@@ -2,7 +2,6 @@
 
 use crate::quorum::Tally;
 use cairn_core::digest::Digest;
-use cairn_core::tree::Name;
 
 /// Where an image stands, from best to worst.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -101,7 +100,7 @@ impl Verdict {
     }
 
     /// Takes on the status of an input that is not trusted, and names the lowest image at fault.
-    pub(crate) fn inherit(&mut self, name: &Name, image: Digest, input: &Verdict) {
+    pub(crate) fn inherit(&mut self, name: &dyn std::fmt::Display, image: Digest, input: &Verdict) {
         let fault = input.fault_below.clone().unwrap_or_else(|| {
             format!("it is built from {name} {image}, which is not trusted: {}", input.summary())
         });

@@ -1,9 +1,11 @@
 //! The command line, stated once: help, completions and man pages are derived from it.
 
+mod application;
 mod options;
 mod people;
 mod tree;
 
+pub use application::*;
 pub use options::*;
 pub use people::*;
 pub use tree::*;
@@ -31,8 +33,9 @@ pub struct Cli {
 }
 
 /// How `cairn help` arranges the commands.
-const GROUPS: [(&str, &str); 4] = [
+const GROUPS: [(&str, &str); 5] = [
     ("Images", "build pull export publish push test list show log shell"),
+    ("Applications", "pin compose"),
     ("Trust", "status seeds verify reproduce diff review sign withdraw key policy"),
     ("Packages", "new update lint graph why fetch"),
     ("This machine", "doctor gc fsck completions man help"),
@@ -70,7 +73,7 @@ impl Cli {
 }
 
 /// Options that every command takes.
-#[derive(Debug, Args)]
+#[derive(Debug, Args, Clone)]
 #[command(next_help_heading = "General options")]
 pub struct Global {
     /// The package tree [default: $CAIRN_TREE, or the one you are in]
@@ -88,6 +91,12 @@ pub struct Global {
     /// When to use colours
     #[arg(long, global = true, value_enum, default_value_t = Colour::Auto, value_name = "WHEN")]
     pub color: Colour,
+    /// Set from the command's arguments and the current directory.
+    #[arg(skip)]
+    pub application: Option<Application>,
+    /// This is the second build of `reproduce`, which is given all that it needs and reads no cairn.toml.
+    #[arg(skip)]
+    pub is_second_build: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -100,7 +109,7 @@ pub enum Colour {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Build packages (default: all) and check their digests
+    /// Build packages (default: all) or an application, and check their digests
     Build(Build),
     /// Build packages again under different conditions and compare
     Reproduce(Reproduce),
@@ -131,7 +140,7 @@ pub enum Command {
     /// List the unreadable bytes that an image rests on
     #[command(after_help = "Example:
   cairn seeds python")]
-    Seeds(Name),
+    Seeds(Seeds),
     /// Delete what no package needs any more from the store
     Gc(Gc),
     /// Check the store for damaged files
@@ -196,6 +205,10 @@ pub enum More {
     #[command(after_help = "Example:
   cairn push registry.example.org/team python")]
     Push(Push),
+    /// Write or update the image digests in a Dockerfile
+    Pin(Pin),
+    /// Write the Containerfile of a minimal image from package names
+    Compose(Compose),
     /// Check definitions, tests and sources
     Lint(Lint),
     /// Create a package from a source archive

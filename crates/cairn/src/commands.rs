@@ -1,5 +1,7 @@
 //! One file a command. Each takes its arguments and gives an exit status or a failure.
 
+#[cfg(feature = "whole")]
+mod application;
 mod build;
 mod diff;
 mod doctor;
@@ -14,6 +16,8 @@ mod list;
 mod log;
 #[cfg(feature = "whole")]
 mod new;
+#[cfg(feature = "whole")]
+mod pin;
 #[cfg(feature = "whole")]
 mod publish;
 #[cfg(feature = "whole")]
@@ -51,6 +55,8 @@ use {
 pub fn run(cli: &Cli, output: Output) -> Result<ExitCode> {
     let global = &cli.global;
     match &cli.command {
+        #[cfg(feature = "whole")]
+        Command::Build(args) if global.application.is_some() => application::build(global, args, output)?,
         Command::Build(args) => build::build(global, args, output)?,
         Command::Reproduce(args) => reproduce::run(global, args, output)?,
         Command::Test(args) => test::run(global, args, output)?,
@@ -86,6 +92,8 @@ fn more(global: &Global, command: &More, output: Output) -> Result<()> {
         More::Pull(args) => trust::pull(global, args, output),
         More::Publish(args) => publish::run(global, args, output),
         More::Push(args) => push::run(global, args, output),
+        More::Pin(args) => pin::run(global, args, output),
+        More::Compose(args) => pin::compose(global, args, output),
         More::Lint(args) => lint::run(global, args, output),
         More::New(args) => new::run(global, args, output),
         More::Update(args) => update::run(global, args, output),

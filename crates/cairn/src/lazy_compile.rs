@@ -4,6 +4,8 @@
 //! [`go_on`]: cargo puts the whole program in the place of this one, and that does the same
 //! command from its beginning.
 
+pub mod application;
+
 use crate::error::{Failure, doing};
 use crate::output::Output;
 use cairn_core::json::Value;

@@ -3,7 +3,11 @@
 // The command line is the same without `whole`; some of its fields are then read by nobody.
 #![cfg_attr(not(feature = "whole"), allow(dead_code))]
 
+#[cfg(feature = "whole")]
+mod application;
 mod args;
+#[cfg(feature = "whole")]
+mod client;
 mod commands;
 mod error;
 #[cfg(not(feature = "whole"))]
@@ -12,11 +16,14 @@ mod names;
 mod output;
 mod project;
 mod remote;
+mod selection;
 mod session;
 mod sources;
 
 use args::Cli;
 use error::Failure;
+#[cfg(not(feature = "whole"))]
+use lazy_compile::application;
 use output::Output;
 use std::io::Write;
 use std::process::ExitCode;
@@ -59,12 +66,12 @@ fn main() -> ExitCode {
     cairn_sandbox::heed_children();
     cairn_sandbox::leave_lone_root();
     end_where_nothing_can_be_printed();
-    let cli = match Cli::read() {
+    let mut cli = match Cli::read() {
         Ok(cli) => cli,
         Err(error) => return refuse(&error),
     };
     let output = Output::new(&cli.global);
-    let ended = commands::run(&cli, output);
+    let ended = selection::resolve(&mut cli).and_then(|()| commands::run(&cli, output));
     #[cfg(not(feature = "whole"))]
     if ended.is_err() && lazy_compile::is_needed() {
         return error::report(&lazy_compile::go_on(output), output.json, output.colours);

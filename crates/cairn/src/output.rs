@@ -139,6 +139,10 @@ impl cairn_core::report::Report for Output {
     fn note(&self, text: &str) {
         Output::note(self, text);
     }
+
+    fn warn(&self, text: &str) {
+        Output::warn(self, text);
+    }
 }
 
 #[cfg(test)]

@@ -1,25 +1,36 @@
 //! Where things are: the project's folder and the store.
 
-use crate::args::Global;
+use crate::args::{Application, Global};
 use crate::error::{Failure, Result, doing};
 use cairn_core::store::Store;
+use cairn_core::tree::application::is_tree;
 use std::path::{Path, PathBuf};
 
-/// The folder with `packages/`.
+/// The directory with `packages/`, or that of an application.
 #[derive(Debug, Clone)]
 pub struct Project {
     pub root: PathBuf,
+    pub application: Option<Application>,
+    pub ignores_settings: bool,
 }
 
 impl Project {
+    pub fn find(global: &Global) -> Result<Project> {
+        let application = global.application.clone();
+        let root = application
+            .as_ref()
+            .map_or_else(|| Project::tree(global), |application| Ok(application.dir.clone()))?;
+        Ok(Project { root, application, ignores_settings: global.is_second_build })
+    }
+
     /// `--tree`, or the nearest folder upwards that has `packages/`, or the tree that this
     /// program was installed with.
-    pub fn find(global: &Global) -> Result<Project> {
-        let is_root = |folder: &&Path| folder.join("packages").is_dir();
+    fn tree(global: &Global) -> Result<PathBuf> {
+        let is_root = |folder: &&Path| is_tree(folder);
         if let Some(given) = &global.tree {
             let root = given.canonicalize().map_err(doing(format!("open {}", given.display())))?;
             return if is_root(&root.as_path()) {
-                Ok(Project { root })
+                Ok(root)
             } else {
                 Err(Failure::usage(format!("{} is not a cairn tree: it has no packages/", root.display()))
                     .hint("give the folder of a clone of cairn, or leave out --tree inside one"))
@@ -27,7 +38,7 @@ impl Project {
         }
         let start = std::env::current_dir().map_err(doing("read the current folder"))?;
         let found = start.ancestors().find(is_root).map(Path::to_owned);
-        found.or_else(installed).map(|root| Project { root }).ok_or_else(|| {
+        found.or_else(installed).ok_or_else(|| {
             let text = format!("not in a cairn tree: no packages/ in {} or above it", start.display());
             Failure::usage(text)
                 .hint("clone the cairn repository, then cd into it or export CAIRN_TREE=FOLDER")
@@ -36,8 +47,8 @@ impl Project {
 
     /// Whether the user chose a tree, by `--tree` or by being in one. Otherwise it is the installed one, if any.
     pub fn is_chosen(global: &Global) -> bool {
-        let is_inside = |start: PathBuf| start.ancestors().any(|folder| folder.join("packages").is_dir());
-        global.tree.is_some() || std::env::current_dir().is_ok_and(is_inside)
+        let is_inside = |start: PathBuf| start.ancestors().any(is_tree);
+        global.tree.is_some() || global.application.is_some() || std::env::current_dir().is_ok_and(is_inside)
     }
 
     pub fn packages(&self) -> PathBuf {

@@ -1,7 +1,8 @@
 //! What most commands begin with: the tree, the engine on it, and the packages that were named.
 
-use crate::args::{EngineName, Global, How, Names};
-use crate::error::{Failure, Result, doing};
+use crate::application;
+use crate::args::{Application, EngineName, Global, How, Names};
+use crate::error::{Failure, Result};
 use crate::output::{Output, Prospect, Tasks, View, count};
 use crate::project::{self, Project};
 use crate::sources::StoreSources;
@@ -32,7 +33,10 @@ pub fn engine_on(
     let store = Arc::new(project::store(global)?);
     let tree = Arc::new(change(tree(&project, &store)?)?);
     let circumstances = Circumstances { cpus: how.cpus.unwrap_or(2), ..Circumstances::default() };
+    let dockerfile = project.application.as_ref().map(|chosen| chosen.dockerfile.clone()).unwrap_or_default();
     let options = Options {
+        network: dockerfile.allow_network,
+        proxies: dockerfile.proxies(),
         jobs: how.jobs.map_or_else(default_jobs, |jobs| jobs.into()),
         circumstances,
         idle_cpus: how.cpus.is_none(),
@@ -47,7 +51,20 @@ pub fn engine_on(
         ..Options::default()
     };
     let mut engine = Engine::new(store.clone(), tree, options);
-    engine.load_digests(&project.digests()).map_err(|e| failure(&e))?;
+    // digests/ records an application as its settings build it, and any other directory of that name is the user's.
+    let is_variant = project.application.as_ref().is_some_and(Application::is_variant);
+    if update && is_variant {
+        return Err(Failure::usage(
+            "--update records only what cairn.toml describes, so that signers build the same",
+        )
+        .hint("set file, target and [args] in cairn.toml"));
+    }
+    if update
+        || project.application.is_none()
+        || !is_variant && tree::application::records(&project.root).contains(&"digests")
+    {
+        engine.load_digests(&project.digests()).map_err(|e| failure(&e))?;
+    }
     engine.sources = Arc::new(StoreSources::new(&project, store, how.offline)?.reporting(output));
     watch(&mut engine, &project, output);
     Ok(engine)
@@ -69,11 +86,39 @@ fn default_jobs() -> usize {
 pub fn tree(project: &Project, store: &Store) -> Result<Tree> {
     let memory = store.home().join("stat");
     let cache = StatCache::read(&memory, SystemTime::now());
-    let tree = Tree::load_with(&project.packages(), BTreeMap::new(), &cache)
-        .map_err(|e| Failure::failed("the package tree cannot be read").because(&e))?;
+    let tree = load(project, &cache)?;
     // It only saves time: a full or read-only disk is told by what needs the space.
     let _ = cache.write(&memory);
     Ok(tree)
+}
+
+fn load(project: &Project, cache: &StatCache) -> Result<Tree> {
+    let mut tree = match &project.application {
+        Some(chosen) => application::tree(project, chosen, cache)?,
+        None => Tree::load_with(&project.packages(), BTreeMap::new(), cache)
+            .map_err(|e| Failure::failed("the package tree cannot be read").because(&e))?,
+    };
+    application::bind_publishers(project, &mut tree)?;
+    Ok(tree)
+}
+
+/// Judges and fetches the images that `targets` pin, and what their lock files name.
+pub fn fetch_pins(
+    global: &Global,
+    store: &Store,
+    tree: &Tree,
+    targets: &[Name],
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    let has_pins = tree
+        .packages
+        .values()
+        .any(|package| package.application.is_some() || package.pins().next().is_some());
+    if has_pins && !global.is_second_build {
+        application::fetch_pins(global, store, tree, targets, offline, output)?;
+    }
+    Ok(())
 }
 
 /// The tree for a command that only reads it. The store saves time, but is not required.
@@ -81,7 +126,7 @@ pub fn read_tree(global: &Global) -> Result<Tree> {
     let project = Project::find(global)?;
     match project::store(global) {
         Ok(store) => tree(&project, &store),
-        Err(_) => Tree::load(&project.packages()).map_err(doing("read the package tree")),
+        Err(_) => load(&project, &StatCache::none()),
     }
 }
 
@@ -163,6 +208,7 @@ pub fn fetch(
     offline: bool,
     output: Output,
 ) -> Result<()> {
+    fetch_pins(global, &engine.store, &engine.tree, targets, offline, output)?;
     let left = lacking_sources(engine, targets)?;
     download(global, engine, &left, offline, output).inspect_err(|_| {
         let lacks = |package: &&&Package| {
@@ -182,6 +228,7 @@ pub fn try_fetch(
     offline: bool,
     output: Output,
 ) -> Result<()> {
+    fetch_pins(global, &engine.store, &engine.tree, targets, offline, output)?;
     if let Err(failure) = download(global, engine, &lacking_sources(engine, targets)?, offline, output) {
         output.note(&failure.line());
     }

@@ -11,6 +11,10 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
 
+mod builder;
+
+pub use builder::Builder;
+
 /// Why a layer cannot be said canonically.
 #[derive(Debug, thiserror::Error)]
 #[allow(missing_docs, reason = "the messages say it")]
@@ -21,8 +25,12 @@ pub enum NormalError {
     Write(#[from] WriteError),
     #[error("{path}: a hard link to {target}, which is not in the same layer")]
     LinkOut { path: String, target: String },
-    #[error("cannot use the scratch file: {0}")]
+    #[error("cannot copy a file: {0}")]
     Scratch(#[from] io::Error),
+    #[error("more than 4 GiB or 250,000 files, the limit for an archive")]
+    TooLarge,
+    #[error(transparent)]
+    Store(#[from] cairn_core::store::Error),
 }
 
 /// One path of the layer; links share `content` with their file.

@@ -37,12 +37,19 @@ impl Package<'_> {
         let (layers, steps) = match self.engine.options.foreign {
             None => {
                 let mut build = Build::new(self, &plan, true)?;
-                (build.run()?.layers, Some(build.take_times()))
+                let files = build.run();
+                if self.source.application.is_some() {
+                    super::last_build::remember(self, &build.found)?;
+                }
+                (files?.layers, Some(build.take_times()))
             }
             Some(foreign) => (self.build_with(foreign, &plan)?, None),
         };
         let config = &plan.stages.last().expect("a plan ends with its target").config;
-        let mut built = self.seal(config, &layers, started)?;
+        // Recorded digests of packages have the annotation on every layer.
+        let own: usize = drivers::layered(&plan).iter().map(|stage| plan.stages[*stage].steps.len()).sum();
+        let inherited = if self.source.application.is_some() { layers.len() - own } else { 0 };
+        let mut built = self.seal(config, &layers, inherited, started)?;
         if let Some(steps) = steps {
             built.steps = StepTime::sum(&steps);
             built.record.cpu_milliseconds =
@@ -105,9 +112,15 @@ impl Package<'_> {
     }
 
     /// Writes the image's documents and the record.
-    fn seal(&self, config: &Config, layers: &[image::Layer], started: Instant) -> Result<Built, Error> {
+    fn seal(
+        &self,
+        config: &Config,
+        layers: &[image::Layer],
+        inherited: usize,
+        started: Instant,
+    ) -> Result<Built, Error> {
         let store = &self.engine.store;
-        let assembled = image::assemble(config, layers);
+        let assembled = image::assemble_on(config, layers, inherited);
         store.put_blob(&assembled.config_bytes)?;
         store.put_blob(&assembled.manifest_bytes)?;
         let (manifest, config_digest) = (assembled.manifest_digest, assembled.config_digest);
@@ -125,6 +138,10 @@ impl Package<'_> {
         started: Instant,
     ) -> BuildRecord {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        let mut host = host_facts(self.engine.trees.ownership(), self.engine.options.circumstances.cpus);
+        if self.engine.options.network {
+            host.push((super::record::NETWORK.to_owned(), "allowed".to_owned()));
+        }
         BuildRecord {
             name: self.name.clone(),
             version: config.labels.get(VERSION).cloned().unwrap_or_default(),
@@ -138,7 +155,7 @@ impl Package<'_> {
             finished: now.as_secs() as i64,
             milliseconds: started.elapsed().as_millis() as i64,
             cpu_milliseconds: None,
-            host: host_facts(self.engine.trees.ownership(), self.engine.options.circumstances.cpus),
+            host,
         }
     }
 }

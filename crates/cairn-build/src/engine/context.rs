@@ -1,11 +1,12 @@
 //! The package's own directory, as COPY sees it.
 
+use std::collections::BTreeMap;
 use std::io;
-use std::path::{Path, PathBuf};
+
 use std::sync::Arc;
 
 use cairn_core::containerfile::wildcard::{has_wildcards, unescape};
-use cairn_core::tree;
+use cairn_core::tree::{self, FileEntry, FileKind, Reach};
 
 use crate::owner::Ownership;
 use crate::steps::Key;
@@ -18,10 +19,18 @@ pub struct Context {
 }
 
 impl Context {
-    /// The context in `dir`.
-    pub fn open(dir: &Path, ownership: Ownership, exact_modes: bool) -> Result<Self, tree::Error> {
-        let hidden = tree::ignore_file(dir)?;
-        let layer = Arc::new(Layer::folder(PathBuf::from(dir), hidden, exact_modes));
+    /// The context of a package.
+    pub fn open(
+        package: &tree::Package,
+        ownership: Ownership,
+        exact_modes: bool,
+    ) -> Result<Self, tree::Error> {
+        let hidden = match &package.application {
+            Some(application) => application.hidden.clone(),
+            None => tree::ignore_file(&package.dir)?,
+        };
+        let layer =
+            Arc::new(Layer::folder(package.dir.clone(), hidden, exact_modes, package.application.is_none()));
         Ok(Self { view: View::new(vec![layer], ownership) })
     }
 
@@ -45,6 +54,47 @@ impl Context {
             }
         }
         Ok(())
+    }
+
+    /// The same for an application. Wildcards take in only what they match, so that `COPY package*.json` stays
+    /// cached. People edit files during a build, so each must still be what the definition digest has.
+    pub fn add_reached(&self, key: &mut Key, sources: &[String], files: &[FileEntry]) -> io::Result<()> {
+        let reach = Reach::new(sources);
+        if files.iter().any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path)) {
+            return self.add_reached(key, &["/".to_owned()], files);
+        }
+        let mut expected: BTreeMap<&str, &FileKind> = files
+            .iter()
+            .filter(|file| reach.includes(&file.path))
+            .map(|file| (file.path.as_str(), &file.kind))
+            .collect();
+        for (path, kind) in &expected {
+            key.text(path);
+            match kind {
+                FileKind::File { digest, executable } => {
+                    key.text("file").bytes(digest.as_bytes()).number((*executable).into())
+                }
+                FileKind::Link { target } => key.text("link").text(target),
+                FileKind::EmptyDir => key.text("directory"),
+            };
+        }
+        let changed =
+            |path: &str| Err(io::Error::other(format!("{path} changed during the build; start it again")));
+        let mut pending: Vec<_> = self.view.root()?.into_iter().collect();
+        while let Some(dir) = pending.pop() {
+            for node in self.view.children(&dir)? {
+                let path = String::from_utf8_lossy(&node.path).into_owned();
+                match expected.remove(path.as_str()) {
+                    _ if !reach.includes(&path) => {}
+                    _ if node.meta.is_dir() => pending.push(node),
+                    Some(FileKind::Link { target }) if self.view.read_link(&node)? == target.as_bytes() => {}
+                    Some(FileKind::File { digest, .. })
+                        if cairn_core::digest::copy(self.view.open(&node)?, io::sink())?.0 == *digest => {}
+                    _ => return changed(&path),
+                }
+            }
+        }
+        expected.keys().next().map_or(Ok(()), |path| changed(path))
     }
 
     fn add_node(&self, key: &mut Key, node: &crate::view::Node) -> io::Result<()> {

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use cairn_core::digest::Digest;
 use cairn_core::graph::{self, Node};
-use cairn_core::plan::ImageRef;
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 
@@ -91,10 +90,7 @@ impl Engine {
             let source = &self.tree.packages[&node.name];
             roots.extend(source.needs.sources.keys());
             roots.extend(source.needs.sources.keys().map(crate::sources::scan_key));
-            roots.extend(source.needs.images.keys().filter_map(|image| match image {
-                ImageRef::Digest { digest, .. } => Some(digest),
-                ImageRef::Package(_) => None,
-            }));
+            roots.extend(source.pins().flat_map(|(_, pin)| [pin, crate::pinned::key(&pin)]));
             roots.push(estimate_key(node.name.as_str()));
             let mut built = None;
             if let Some(Alone { key, record }) = alone.get(&node.name) {

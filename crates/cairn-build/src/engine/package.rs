@@ -48,7 +48,9 @@ impl Engine {
     fn counts(&self, record: &BuildRecord) -> bool {
         match record.origin {
             // Another engine's build is another witness.
-            Origin::Built | Origin::ReplacedInput => record.engine == self.name(),
+            Origin::Built | Origin::ReplacedInput => {
+                record.engine == self.name() && record.had_network() == self.options.network
+            }
             Origin::Imported => true,
             _ if self.must_build(&record.name) => false,
             Origin::Remote if !self.options.update && self.recorded(&record.name).is_none() => true,
@@ -130,7 +132,9 @@ impl Package<'_> {
     pub fn image(&self, wanted: &ImageRef) -> Result<Arc<Image>, Error> {
         let digest = match wanted {
             ImageRef::Package(name) => self.needs.get(name).map(|built| built.record.image),
-            ImageRef::Digest { digest, .. } => self.engine.store.has_blob(digest).then_some(*digest),
+            ImageRef::Digest { digest, .. } => {
+                crate::pinned::find(&self.engine.store, digest).map(|image| image.manifest)
+            }
         };
         let missing = || Error::NoImage { package: self.name.clone(), image: wanted.clone() };
         self.engine.image(&digest.ok_or_else(missing)?)

@@ -13,6 +13,9 @@ use cairn_core::tree::Name;
 
 use crate::owner::Ownership;
 
+/// The fact of a build with `--allow-network`.
+pub(super) const NETWORK: &str = "network";
+
 /// Where the image came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
@@ -111,6 +114,11 @@ impl BuildRecord {
     /// Stores the record under the key of its origin.
     pub fn save(&self, store: &Store) -> Result<(), store::Error> {
         store.put_step(&self.origin.key(&self.definition), &self.encode())
+    }
+
+    /// Whether RUN lines were allowed a network.
+    pub fn had_network(&self) -> bool {
+        self.host.iter().any(|(key, _)| key == NETWORK)
     }
 
     /// The record as JSON.

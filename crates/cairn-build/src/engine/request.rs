@@ -45,6 +45,10 @@ pub struct Request {
     pub files: Vec<InlineFile>,
     /// The result becomes a layer.
     pub layer: bool,
+    /// It keeps the locale and time zone of its image, as in Docker.
+    pub is_application: bool,
+    /// It can reach other hosts.
+    pub network: bool,
 }
 
 /// What is mounted.
@@ -140,6 +144,9 @@ impl Request {
                 key.text(&file.name).bytes(&file.data);
             })
             .number(self.layer.into());
+        if self.is_application {
+            key.text("application").number(self.network.into());
+        }
         key.finish()
     }
 
@@ -174,6 +181,9 @@ impl Request {
             mode: 0o755,
             target: format!("{PIPES}/{}", file.name),
         }));
+        if self.network {
+            mounts.extend(sandbox::resolver_files());
+        }
         sandbox::Request {
             lower: trees.lower(&self.chain),
             upper: places.upper,
@@ -187,8 +197,8 @@ impl Request {
             groups: self.groups.clone(),
             mounts,
             cpus: circumstances.cpus,
-            network: false,
-            fixed_locale: true,
+            network: self.network,
+            fixed_locale: !self.is_application,
             limits: circumstances.limits.clone(),
             log: Some(places.log),
             terminal: None,
@@ -241,6 +251,8 @@ mod tests {
             mounts: Vec::new(),
             files: Vec::new(),
             layer: false,
+            is_application: false,
+            network: false,
         }
     }
 

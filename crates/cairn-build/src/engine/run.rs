@@ -22,6 +22,7 @@ use crate::steps::Key;
 use crate::users;
 use crate::view::View;
 
+mod caches;
 mod ownership;
 
 /// Brings links of lower trees into the tree at `root` if the command gave them away:
@@ -60,8 +61,9 @@ impl Build<'_> {
         let request = self.request(at, op, files)?;
         let old = request.key_of_b4c3384();
         let key = if self.is_proven(&old)? { old } else { request.key() };
+        let (key, caches) = self.kept_caches(op, key)?;
         let below = self.package.engine.trees.view(&request.chain)?;
-        self.produce(at, key, files, |build, root| build.execute(at, &request, &below, root))
+        self.produce(at, key, files, |build, root| build.execute(at, &request, &caches, &below, root))
     }
 
     /// The request that a RUN stands for.
@@ -71,6 +73,10 @@ impl Build<'_> {
         let mut env = op.env.clone();
         if !env.iter().any(|(name, _)| name == "HOME") {
             env.push(("HOME".to_owned(), users::home(uid, &view)?));
+        }
+        let network = op.wants_network && self.package.engine.options.network;
+        if network {
+            env.extend(self.package.engine.options.proxies.clone());
         }
         let mut mounts: Vec<Mount> =
             op.mounts.iter().map(|mount| self.mount(mount)).collect::<Result<_, _>>()?;
@@ -87,6 +93,8 @@ impl Build<'_> {
             mounts,
             files: op.files.clone(),
             layer: at.output != Output::Tree,
+            is_application: self.package.source.application.is_some(),
+            network,
         })
     }
 
@@ -100,6 +108,16 @@ impl Build<'_> {
                 } else {
                     let from = Some((chain, path));
                     Mount::Scratch { from, mode: 0o755, owner: (0, 0), target }
+                }
+            }
+            MountKind::Cache { id, mode, uid, gid, .. } if self.caches.contains_key(id) => {
+                let mut chain = Chain::default();
+                chain.push(Tree { id: self.caches[id], plain: true });
+                Mount::Scratch {
+                    from: Some((chain, "/".to_owned())),
+                    mode: *mode,
+                    owner: (*uid, *gid),
+                    target,
                 }
             }
             // Whatever an earlier build left in a cache could reach this one's result:
@@ -143,7 +161,14 @@ impl Build<'_> {
     }
 
     /// Runs the request with `root` as the directory that receives what changes.
-    fn execute(&mut self, at: At<'_>, request: &Request, below: &View, root: &Path) -> Result<Made, Cause> {
+    fn execute(
+        &mut self,
+        at: At<'_>,
+        request: &Request,
+        caches: &[caches::Kept<'_>],
+        below: &View,
+        root: &Path,
+    ) -> Result<Made, Cause> {
         let engine = self.package.engine;
         let ownership = engine.trees.ownership();
         // The root of the merged file system shows the attributes of this directory.
@@ -154,7 +179,7 @@ impl Build<'_> {
         let scratch = self.scratch(request, tmp.path())?;
         let (mut entry, log) = self.logs.start(&self.place(at), &at.step.text)?;
         self.package.tell(&Event::Log { package: self.package.name.clone(), path: entry.path.clone() });
-        let places = Places { upper: root.to_owned(), work, scratch, log };
+        let places = Places { upper: root.to_owned(), work, scratch: scratch.clone(), log };
         let mut to_run = request.to_sandbox(&engine.trees, places, &engine.circumstances());
         // gcc 3.4.6's libstdc++.a has its members in the order in which `find` lists them, and the recorded
         // chain was built on ext4. Another order needs every digest of the chain anew.
@@ -178,6 +203,12 @@ impl Build<'_> {
             ownership::write_down(root, user, &mut links)?;
         }
         let plain = layer::capture(root, ownership, user, &mut links)?;
+        let writable = request.mounts.iter().filter(|mount| matches!(mount, Mount::Scratch { .. }));
+        for (mount, place) in writable.zip(&scratch) {
+            if let Some(cache) = caches.iter().find(|cache| cache.target == mount.target()) {
+                self.keep_cache(cache, place, user)?;
+            }
+        }
         Ok(Made { links, plain, command_cpu_time: outcome.cpu_time })
     }
 
@@ -188,14 +219,13 @@ impl Build<'_> {
             let Mount::Scratch { from, mode, owner, .. } = mount else { continue };
             let place = tmp.join(format!("mount{}", places.len()));
             fs::create_dir(&place)?;
-            places.push(match from {
-                Some((chain, path)) => self.writable_copy(chain, path, &place)?,
-                None => {
-                    self.own(&place, *owner)?;
-                    fs::set_permissions(&place, fs::Permissions::from_mode(*mode))?;
-                    place
-                }
-            });
+            let copy =
+                from.as_ref().map(|(chain, path)| self.writable_copy(chain, path, &place)).transpose()?;
+            if copy.is_none() || request.is_application {
+                self.own(&place, *owner)?;
+                fs::set_permissions(&place, fs::Permissions::from_mode(*mode))?;
+            }
+            places.push(copy.unwrap_or(place));
         }
         Ok(places)
     }

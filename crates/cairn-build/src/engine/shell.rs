@@ -125,6 +125,8 @@ impl Shell<'_> {
             mounts: Vec::new(),
             files: Vec::new(),
             layer: false,
+            is_application: self.engine.tree.packages[&self.name].application.is_some(),
+            network: self.engine.options.network,
         };
         let tmp = self.engine.store.tmp_dir()?;
         let [upper, work] = ["tree", "work"].map(|name| tmp.path().join(name));

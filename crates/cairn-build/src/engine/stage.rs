@@ -59,7 +59,8 @@ pub struct Build<'a> {
     /// What has been taken from the store or executed, in order.
     times: Vec<StepTime>,
     /// The step at hand, counted from 1.
-    index: usize,
+    pub(super) index: usize,
+
     total: usize,
     /// Keys and trees that the store had, for a garbage collection.
     pub(super) found: Vec<Digest>,
@@ -67,6 +68,8 @@ pub struct Build<'a> {
     pub(super) look: bool,
     /// What the copy at hand has written whose time is not the same for everybody.
     pub(super) origins: Origins,
+    /// The tree that each cache mount holds now, by its id.
+    pub(super) caches: std::collections::BTreeMap<String, Digest>,
 }
 
 /// How many layers an image may have: Docker loads no more.
@@ -151,7 +154,7 @@ impl<'a> Build<'a> {
     pub fn new(package: &'a Package<'a>, plan: &'a Plan, image: bool) -> Result<Self, Error> {
         let trees = &package.engine.trees;
         let exact = package.engine.options.exact_modes;
-        let context = Context::open(&package.source.dir, trees.ownership(), exact)
+        let context = Context::open(package.source, trees.ownership(), exact)
             .map_err(|error| Error::Io(std::io::Error::other(error.to_string())))?;
         let output = outputs(plan, image);
         Ok(Self {
@@ -161,13 +164,14 @@ impl<'a> Build<'a> {
             output,
             finished: Vec::new(),
             partial: None,
-            logs: Logs::new(&package.engine.store.logs(), package.name),
+            logs: Logs::new(&package.engine.store.logs(), &package.source.log_name()),
             times: Vec::new(),
             index: 0,
             total: plan.stages.iter().map(|stage| stage.steps.len()).sum(),
             found: Vec::new(),
             look: false,
             origins: Origins::default(),
+            caches: Default::default(),
         })
     }
 
@@ -271,10 +275,12 @@ impl<'a> Build<'a> {
     fn failure(&self, at: At<'_>, cause: Cause) -> Error {
         let place = self.place(at);
         let log = match &cause {
-            Cause::Command { .. } => crate::logs::last(&self.package.engine.store.logs(), self.package.name)
-                .ok()
-                .flatten()
-                .map(|entry| entry.path),
+            Cause::Command { .. } => {
+                crate::logs::last(&self.package.engine.store.logs(), &self.package.source.log_name())
+                    .ok()
+                    .flatten()
+                    .map(|entry| entry.path)
+            }
             _ => None,
         };
         Error::Step(Box::new(StepFailure {
@@ -331,6 +337,7 @@ impl<'a> Build<'a> {
     /// What a person calls it.
     pub fn origin(&self, from: &CopyFrom) -> String {
         match from {
+            CopyFrom::Context if self.package.source.application.is_some() => "the build context".to_owned(),
             CopyFrom::Context => "the package's directory".to_owned(),
             CopyFrom::Stage(stage) => format!("stage {}", self.stage_name(*stage)),
             CopyFrom::Image(image) => image.to_string(),
@@ -348,6 +355,9 @@ impl<'a> Build<'a> {
     /// Adds to `key` what `sources` of `chain` (or the context) can give.
     pub fn add_sources(&self, key: &mut Key, chain: Option<&Chain>, sources: &[String]) -> Result<(), Cause> {
         match chain {
+            None if self.package.source.application.is_some() => {
+                self.context.add_reached(key, sources, &self.package.source.files)?;
+            }
             None => self.context.add_to(key, sources)?,
             Some(chain) => {
                 key.digests(&chain.ids());
@@ -444,6 +454,7 @@ impl<'a> Build<'a> {
         let own_cpu_time = thread_cpu_time().saturating_sub(cpu_before);
         record.cpu_seconds = made.command_cpu_time.map(|command| (command + own_cpu_time).as_secs_f64());
         engine.store.put_step(&key, &record.encode())?;
+        self.found.extend([key, Origins::key(&record.tree)]);
         add(files, &record);
         self.done(at, Some(&record), false);
         Ok(())
@@ -518,7 +529,7 @@ pub fn is_linked(op: &Op) -> bool {
 
 /// A name for another result of the same step: the tree that is there must not be
 /// taken for it.
-fn fresh(key: &Digest) -> Digest {
+pub(super) fn fresh(key: &Digest) -> Digest {
     static COUNT: AtomicU64 = AtomicU64::new(0);
     let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
     let mut fresh = Key::new("again");

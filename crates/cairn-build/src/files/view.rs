@@ -55,6 +55,8 @@ pub struct Layer {
     marks: bool,
     /// A person's own folder: everything counts as root's.
     folder: bool,
+    /// It is a package's directory, and not an application's.
+    is_package: bool,
     /// Of a file's permissions only counts whether it is executable, and its time does not.
     plain: bool,
     /// What is not seen at all (an ignore file).
@@ -79,15 +81,15 @@ impl Layer {
     /// something from the trees below it.
     pub fn tree(root: PathBuf, links: LinkOwners, marks: bool) -> Self {
         let (hidden, handle) = Default::default();
-        Self { root, links, marks, folder: false, plain: false, hidden, handle }
+        Self { root, links, marks, folder: false, is_package: false, plain: false, hidden, handle }
     }
 
     /// A person's own folder, without what `hidden` fits: everything in it counts as
     /// root's. Unless `exact`, its times count as the epoch, and of the permissions
     /// only whether a file is executable: the rest depends on the checkout.
-    pub fn folder(root: PathBuf, hidden: Patterns, exact: bool) -> Self {
+    pub fn folder(root: PathBuf, hidden: Patterns, exact: bool, is_package: bool) -> Self {
         let (links, handle) = Default::default();
-        Self { root, links, marks: false, folder: true, plain: !exact, hidden, handle }
+        Self { root, links, marks: false, folder: true, is_package, plain: !exact, hidden, handle }
     }
 
     fn disk(&self, path: &[u8]) -> PathBuf {
@@ -126,7 +128,7 @@ impl Layer {
     /// a `!` line brings something in it back.
     fn is_hidden(&self, path: &[u8], meta: &Metadata) -> io::Result<bool> {
         // What is beside a definition and no part of it.
-        if self.folder && BESIDE.iter().any(|name| name.as_bytes() == path) {
+        if self.is_package && BESIDE.iter().any(|name| name.as_bytes() == path) {
             return Ok(true);
         }
         if self.hidden.is_empty() || path.is_empty() || !self.hidden.fit(&String::from_utf8_lossy(path)) {

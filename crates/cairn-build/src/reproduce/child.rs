@@ -68,6 +68,17 @@ impl<'a> Child<'a> {
             "--offline".to_owned(),
             "--uncompared".to_owned(),
         ];
+        for package in engine.tree.packages.values().filter(|package| package.application.is_some()) {
+            options.push(format!("--file={}", elsewhere.dockerfile().display()));
+            options.push(format!("--target={}", package.recipe.stages.len() - 1));
+            let args =
+                package.args.iter().chain(engine.options.proxies.iter().map(|(name, value)| (name, value)));
+            options.extend(args.map(|(name, value)| format!("--build-arg={name}={value}")));
+            options.extend(
+                package.recipe.contexts.iter().map(|(name, image)| format!("--build-context={name}={image}")),
+            );
+            options.extend(engine.options.network.then(|| "--allow-network".to_owned()));
+        }
         if quiet {
             options.push("--quiet".to_owned());
         }

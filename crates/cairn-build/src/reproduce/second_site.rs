@@ -6,7 +6,7 @@ use super::Same;
 use crate::Engine;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::remove_all;
-use cairn_core::tree::Name;
+use cairn_core::tree::{Name, Package};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, DirBuilder, File};
 use std::io;
@@ -29,7 +29,10 @@ pub struct Elsewhere {
 impl Elsewhere {
     /// Copies the definitions of `names` (and the tool, if another user must run it).
     pub fn new(engine: &Engine, given: Option<&Path>, same: &[Same], names: &[Name]) -> Result<Elsewhere> {
-        let user = other_user(same);
+        // Where only root may create a network interface, another user cannot build with a network.
+        let is_possible =
+            !engine.options.network || fs::metadata("/dev/net/tun").is_ok_and(|tun| tun.mode() & 6 == 6);
+        let user = other_user(same).filter(|_| is_possible);
         let root = match given {
             Some(place) => std::path::absolute(place).map_err(doing(format!("find {}", place.display())))?,
             None => place(engine.store.home(), user.is_some()),
@@ -48,6 +51,10 @@ impl Elsewhere {
         set_mode(&root, 0o755).map_err(failed())?;
         let packages = elsewhere.tree().join("packages");
         for name in names {
+            if engine.tree.packages[name].application.is_some() {
+                elsewhere.copy_application(&engine.tree.packages[name]).map_err(failed())?;
+                continue;
+            }
             let (from, to) = (&engine.tree.packages[name].dir, packages.join(name.as_str()));
             copy(from, &to).map_err(failed())?;
             let above = to.ancestors().skip(1).take_while(|folder| **folder != root);
@@ -59,6 +66,25 @@ impl Elsewhere {
             set_mode(&elsewhere.root.join("cairn"), 0o755).map_err(failed())?;
         }
         Ok(elsewhere)
+    }
+
+    /// Copies the context. The Dockerfile goes beside it with an empty ignore file, since nothing is left to hide.
+    fn copy_application(&self, package: &Package) -> io::Result<()> {
+        crate::drivers::copy_package(package, &self.tree())?;
+        open_directories(&self.tree())?;
+        for (path, text) in [
+            (self.dockerfile(), package.recipe.text.as_str()),
+            (self.dockerfile().with_extension("dockerignore"), ""),
+        ] {
+            fs::write(&path, text)?;
+            set_mode(&path, 0o644)?;
+        }
+        Ok(())
+    }
+
+    /// An application's Dockerfile there.
+    pub fn dockerfile(&self) -> PathBuf {
+        self.root.join("Dockerfile")
     }
 
     /// The project there.
@@ -172,4 +198,14 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
 
 fn set_mode(path: &Path, mode: u32) -> io::Result<()> {
     fs::set_permissions(path, fs::Permissions::from_mode(mode))
+}
+
+fn open_directories(dir: &Path) -> io::Result<()> {
+    for entry in fs::read_dir(dir)? {
+        let entry = entry?;
+        if entry.file_type()?.is_dir() {
+            open_directories(&entry.path())?;
+        }
+    }
+    set_mode(dir, 0o755)
 }

@@ -7,12 +7,14 @@ use std::path::Path;
 use std::sync::Arc;
 
 use cairn_core::digest::Digest;
+use cairn_core::image::Image;
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 
 use super::{ReproduceError, Witness};
 use crate::engine::pulled::stand_alone;
 use crate::engine::{Built, Engine};
+use crate::pinned;
 use crate::record::{BuildRecord, Origin};
 
 impl Engine {
@@ -34,10 +36,17 @@ impl Engine {
         let copied = |built: &&Arc<Built>| BuildRecord { origin: Origin::Imported, ..built.record.clone() };
         let records: Vec<BuildRecord> = given.iter().map(copied).collect();
         for record in &records {
-            copy_image(&self.store, &store, record)?;
+            copy_image(&self.store, &store, &*self.image(&record.image)?)?;
+            record.save(&store)?;
         }
         stand_alone(&store, &self.tree, &records.iter().collect::<Vec<_>>())?;
         for name in names {
+            for (_, pin) in self.tree.packages[name].pins() {
+                if let Some(image) = pinned::find(&self.store, &pin) {
+                    copy_image(&self.store, &store, &image)?;
+                    pinned::record(&store, &pin, &image.manifest)?;
+                }
+            }
             for source in self.tree.packages[name].needs.sources.keys() {
                 copy_source(&self.store, &store, source)?;
             }
@@ -53,16 +62,18 @@ impl Engine {
     }
 }
 
-/// Copies an image, every byte verified, and its record.
-fn copy_image(from: &Store, to: &Store, record: &BuildRecord) -> Result<(), ReproduceError> {
+/// Copies an image, every byte verified.
+fn copy_image(from: &Store, to: &Store, image: &Image) -> Result<(), ReproduceError> {
     let copy = |blob: &Digest| -> Result<(), ReproduceError> {
         let mut writer = to.blob_writer()?;
         from.copy_blob(blob, &mut writer)?;
         writer.commit(Some(*blob))?;
         Ok(())
     };
-    [record.image, record.config].iter().chain(&record.layers).try_for_each(copy)?;
-    Ok(record.save(to)?)
+    [image.manifest, image.config_digest]
+        .iter()
+        .chain(image.layers.iter().map(|layer| &layer.digest))
+        .try_for_each(copy)
 }
 
 /// Copies a source if the first build needed it.

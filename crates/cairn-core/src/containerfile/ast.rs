@@ -3,6 +3,8 @@
 //! Every part keeps a [`Span`] into [`Recipe::text`], so that an error found much
 //! later (while planning, while building) still points at its place.
 
+use std::collections::BTreeMap;
+
 use super::Error;
 pub use super::word::{Span, Word};
 
@@ -22,6 +24,10 @@ pub struct Recipe {
     pub global_args: Vec<Arg>,
     /// At least one.
     pub stages: Vec<Stage>,
+    /// It is an application's Dockerfile, which may use more than a package's definition.
+    pub is_application: bool,
+    /// Names that stand for images, as Docker's `--build-context` gives them.
+    pub contexts: BTreeMap<String, String>,
 }
 
 impl Recipe {
@@ -77,6 +83,10 @@ pub enum Kind {
     Expose(Vec<Word>),
     Volume(Vec<Word>),
     StopSignal(Word),
+    /// Only in an application.
+    Healthcheck(crate::image::Healthcheck),
+    /// Only in an application.
+    Maintainer(String),
 }
 
 /// One name of an `ARG` line.
@@ -170,6 +180,8 @@ pub struct Run {
     pub command: Command,
     /// Here-documents of the line, in order.
     pub heredocs: Vec<Heredoc>,
+    /// It is in an application, and does not say `--network=none`.
+    pub wants_network: bool,
     /// `--mount`, any number.
     pub mounts: Vec<Mount>,
 }
@@ -181,4 +193,25 @@ pub struct Mount {
     pub span: Span,
     /// `(key, value)`; a key without `=` has no value. The keys are known ones.
     pub fields: Vec<(String, Option<Word>)>,
+}
+
+impl Kind {
+    /// The names behind `--from` and in mounts.
+    pub fn froms(&self) -> Vec<&Word> {
+        match self {
+            Kind::Copy(copy) => copy.from.iter().collect(),
+            Kind::Run(run) => {
+                let fields = run.mounts.iter().flat_map(|mount| &mount.fields);
+                fields.filter(|(key, _)| key == "from").filter_map(|(_, value)| value.as_ref()).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl Stage {
+    /// Every word that names an image or another stage, beginning with the base.
+    pub fn references(&self) -> impl Iterator<Item = &Word> {
+        std::iter::once(&self.base).chain(self.instructions.iter().flat_map(|line| line.kind.froms()))
+    }
 }

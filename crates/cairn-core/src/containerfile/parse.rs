@@ -1,5 +1,6 @@
 //! From logical lines to stages: the frame of the parser.
 
+mod healthcheck;
 mod instructions;
 pub(super) mod mount;
 
@@ -56,10 +57,16 @@ const REFUSED: [(&str, &str); 3] = [
 /// Everything that can be known without the values of variables is checked here.
 pub fn parse(path: &str, text: &str) -> Result<Recipe, Error> {
     let source = Source { path, text };
-    recipe(source).map_err(|error| not_a_blank(source, &error).unwrap_or(error))
+    recipe(source, false).map_err(|error| not_a_blank(source, &error).unwrap_or(error))
 }
 
-fn recipe(source: Source<'_>) -> Result<Recipe, Error> {
+/// The same for an application's Dockerfile.
+pub fn parse_application(path: &str, text: &str) -> Result<Recipe, Error> {
+    let source = Source { path, text };
+    recipe(source, true).map_err(|error| not_a_blank(source, &error).unwrap_or(error))
+}
+
+fn recipe(source: Source<'_>, is_application: bool) -> Result<Recipe, Error> {
     let Source { path, text } = source;
     if text.len() > MAX_SIZE {
         return Err(source.error(Span::default(), "the file is too large", "at most 4 MiB"));
@@ -78,7 +85,7 @@ fn recipe(source: Source<'_>) -> Result<Recipe, Error> {
         start += line.len() as u32 + 1;
     }
     let (names, words) = (HashSet::new(), Cell::new(0));
-    let mut parser = Parser { source, lines: Lines::new(source), names, words };
+    let mut parser = Parser { source, lines: Lines::new(source), names, words, is_application };
     let mut instructions = 0;
     let mut recipe = Recipe {
         path: path.to_owned(),
@@ -87,6 +94,8 @@ fn recipe(source: Source<'_>) -> Result<Recipe, Error> {
         comment: Vec::new(),
         global_args: Vec::new(),
         stages: Vec::new(),
+        is_application,
+        contexts: Default::default(),
     };
     while let Some(line) = parser.lines.logical()? {
         let line = line.trim();
@@ -113,6 +122,7 @@ fn recipe(source: Source<'_>) -> Result<Recipe, Error> {
 pub(super) struct Parser<'a> {
     pub source: Source<'a>,
     pub lines: Lines<'a>,
+    pub is_application: bool,
     /// Of the stages so far.
     names: HashSet<String>,
     /// How many words were read.
@@ -164,12 +174,22 @@ impl Parser<'_> {
 
     /// Refuses what is no instruction, or none of ours.
     fn known(&self, line: &Line<'_>) -> Result<(), Error> {
-        if KNOWN.contains(&line.name.as_str()) {
+        if KNOWN.contains(&line.name.as_str())
+            || self.is_application && matches!(line.name.as_str(), "HEALTHCHECK" | "MAINTAINER")
+        {
             return Ok(());
         }
         if let Some((_, why)) = REFUSED.iter().find(|(name, _)| *name == line.name) {
             let message = format!("{} is not supported: {why}", line.name);
-            return Err(self.source.error(line.name_span, message, ""));
+            return Err(self.source.error(
+                line.name_span,
+                message,
+                if self.is_application {
+                    "the instruction in the Dockerfile that builds on this image"
+                } else {
+                    ""
+                },
+            ));
         }
         let expected = match nearest(&line.name, &KNOWN) {
             Some(name) => format!("did you mean {name}?"),

@@ -8,6 +8,9 @@
 //! arg NAME LENGTH                          only if one was given; then VALUE and a
 //! VALUE                                    line feed
 //! recipe sha256:… Containerfile            its content
+//! application stage 2                      only for an application: its target
+//! context NAME IMAGE@sha256:…              what a name in it stands for, such as a lock file
+//! publisher ADDRESS FINGERPRINT            who must vouch for an image that it pins
 //! file 644 sha256:… patches/0001-x.patch   755 if its owner may execute it
 //! link sha256:… files/a                    the digest of the target's name
 //! dir files/empty                          only directories with nothing in them
@@ -45,6 +48,9 @@ pub fn definition_list(package: &Package, dependencies: &BTreeMap<Name, Digest>)
     }
     if let FileKind::File { digest, .. } = &package.containerfile.kind {
         line(&mut text, format_args!("recipe {digest} {RECIPE}"));
+    }
+    for setting in &package.settings {
+        line(&mut text, format_args!("{setting}"));
     }
     for entry in &package.files {
         let path = &entry.path;

@@ -17,7 +17,17 @@ fn package(package: &str, text: &str) -> Package {
     let kind = FileKind::File { digest: Digest::of(text.as_bytes()), executable: false };
     let containerfile = FileEntry { path: "Containerfile".into(), kind };
     let files = vec![containerfile.clone()];
-    Package { name: name(package), dir: PathBuf::new(), recipe, containerfile, files, needs, args }
+    Package {
+        name: name(package),
+        dir: PathBuf::new(),
+        recipe,
+        containerfile,
+        files,
+        needs,
+        args,
+        settings: Vec::new(),
+        application: None,
+    }
 }
 
 /// `x: y z` is a package `t/x` that copies from `t/y` and `t/z`.

@@ -66,6 +66,31 @@ pub fn config_of(manifest_bytes: &[u8]) -> Result<Digest, Error> {
     Ok(read_manifest(&document("manifest", manifest_bytes)?)?.0)
 }
 
+/// Reads the config of any builder, with the digests of its uncompressed layers. Members that BuildKit would not
+/// pass on to an image built on it are dropped.
+pub fn read_foreign_config(bytes: &[u8]) -> Result<(Config, Vec<Digest>), Error> {
+    let only = |value: &Value, names: &str| -> Vec<(String, Value)> {
+        let members = value.as_object().unwrap_or_default().iter();
+        members.filter(|(name, _)| names.split(' ').any(|known| known == name)).cloned().collect()
+    };
+    let whole = document("config", bytes)?;
+    let execution = whole.get("config").unwrap_or(&Value::Null);
+    if execution.get("OnBuild").and_then(Value::as_array).is_some_and(|lines| !lines.is_empty()) {
+        return Err(Error::Member {
+            place: "config.config.OnBuild".to_owned(),
+            problem: "ONBUILD is not supported".to_owned(),
+        });
+    }
+    let known = "User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck Shell";
+    let mut members = only(&whole, "architecture os author history rootfs");
+    members.push(("config".to_owned(), Value::Object(only(execution, known))));
+    let (mut config, layers) = read_config(&Value::Object(members))?;
+    if config.history.iter().filter(|entry| !entry.empty_layer).count() != layers.len() {
+        config.history = vec![History::default(); layers.len()];
+    }
+    Ok((config, layers))
+}
+
 fn document(name: &'static str, bytes: &[u8]) -> Result<Value, Error> {
     if bytes.len() > MAX_DOCUMENT {
         return Err(Error::TooLong { document: name, size: bytes.len() });
@@ -117,7 +142,7 @@ fn read_config(config: &Value) -> Result<(Config, Vec<Digest>), Error> {
         ..Config::default()
     };
     members.take("created");
-    members.take("author");
+    result.author = members.optional("author", text)?.unwrap_or_default();
     if let Some(execution) = members.take("config") {
         read_execution(execution, &mut result)?;
     }
@@ -146,6 +171,7 @@ fn read_execution(execution: &Value, config: &mut Config) -> Result<(), Error> {
     config.stop_signal = members.optional("StopSignal", text)?;
     config.args_escaped = members.optional("ArgsEscaped", boolean)?.unwrap_or(false);
     config.shell = members.optional("Shell", strings)?;
+    config.healthcheck = members.optional("Healthcheck", healthcheck)?;
     if let Some(bad) = config.env.iter().find(|variable| !variable.contains('=')) {
         return Err(members.problem("Env", format!("{bad:?} has no '='")));
     }
@@ -167,6 +193,12 @@ fn read_history(entry: &Value) -> Result<History, Error> {
 
 fn text(value: &Value) -> Option<String> {
     value.as_str().map(str::to_owned)
+}
+
+fn healthcheck(value: &Value) -> Option<super::Healthcheck> {
+    let numbers =
+        super::HEALTHCHECK_NUMBERS.map(|name| value.get(name).and_then(Value::as_number).unwrap_or(0));
+    Some(super::Healthcheck { test: strings(value.get("Test")?)?, numbers })
 }
 
 fn boolean(value: &Value) -> Option<bool> {

@@ -18,9 +18,14 @@ pub struct Assembled {
 /// Writes the documents of the image with this `config` and these `layers`, lowest
 /// first.
 pub fn assemble(config: &Config, layers: &[Layer]) -> Assembled {
+    assemble_on(config, layers, 0)
+}
+
+/// The same where the lowest `inherited` layers are those of a base image, which BuildKit leaves without an annotation.
+pub fn assemble_on(config: &Config, layers: &[Layer], inherited: usize) -> Assembled {
     let config_bytes = config_document(config, layers).compact().into_bytes();
     let config_digest = Digest::of(&config_bytes);
-    let manifest = manifest_document(config_digest, config_bytes.len(), layers);
+    let manifest = manifest_document(config_digest, config_bytes.len(), layers, inherited);
     let manifest_bytes = manifest.indented().into_bytes();
     let manifest_digest = Digest::of(&manifest_bytes);
     Assembled { config_bytes, config_digest, manifest_bytes, manifest_digest }
@@ -48,11 +53,11 @@ pub(crate) fn platform(config: &Config) -> Value {
     Value::object([("architecture", config.architecture.as_str().into()), ("os", config.os.as_str().into())])
 }
 
-fn manifest_document(config: Digest, config_size: usize, layers: &[Layer]) -> Value {
-    let layers = layers.iter().map(|layer| {
+fn manifest_document(config: Digest, config_size: usize, layers: &[Layer], inherited: usize) -> Value {
+    let layers = layers.iter().enumerate().map(|(index, layer)| {
         let mut descriptor = descriptor(LAYER_TYPE, layer.digest, layer.size);
         let rewritten = Value::object([("buildkit/rewritten-timestamp", "0".into())]);
-        descriptor.push(("annotations", rewritten));
+        descriptor.extend((index >= inherited).then_some(("annotations", rewritten)));
         Value::object(descriptor)
     });
     Value::object([
@@ -78,14 +83,18 @@ fn number(size: u64) -> Value {
 
 fn config_document(config: &Config, layers: &[Layer]) -> Value {
     let diff_ids = list(layers.iter().map(|layer| layer.digest.to_string().into()).collect());
-    Value::object([
-        ("architecture", config.architecture.as_str().into()),
+    let mut members = vec![("architecture", config.architecture.as_str().into())];
+    if !config.author.is_empty() {
+        members.push(("author", config.author.as_str().into()));
+    }
+    members.extend([
         ("config", execution(config)),
         ("created", CREATED.into()),
         ("history", Value::Array(config.history.iter().map(history).collect())),
         ("os", config.os.as_str().into()),
         ("rootfs", Value::object([("type", "layers".into()), ("diff_ids", diff_ids)])),
-    ])
+    ]);
+    Value::object(members)
 }
 
 /// The inner `config` object. What is empty is left out, as Go's `omitempty` does.
@@ -114,6 +123,13 @@ fn execution(config: &Config) -> Value {
     }
     if config.args_escaped {
         members.push(("ArgsEscaped", true.into()));
+    }
+    if let Some(check) = &config.healthcheck {
+        let numbers =
+            super::HEALTHCHECK_NUMBERS.into_iter().zip(check.numbers).filter(|(_, number)| *number != 0);
+        let mut fields = vec![("Test", Value::strings(&check.test))];
+        fields.extend(numbers.map(|(name, number)| (name, Value::Number(number))));
+        members.push(("Healthcheck", Value::object(fields)));
     }
     push_list(&mut members, "Shell", config.shell.as_ref());
     Value::object(members)

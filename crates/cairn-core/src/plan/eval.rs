@@ -88,21 +88,24 @@ pub struct Source {
 /// Variables that a base image sets are not known yet; a source must not depend on
 /// them.
 pub fn needs(recipe: &Recipe, args: &BTreeMap<String, String>) -> Result<Needs, Error> {
-    let plan = plan(recipe, None, args, &|_| Some(Config::scratch("amd64")))?;
-    let mut needs = Needs::default();
-    for stage in &plan.stages {
-        if let Base::Image(image) = &stage.base {
-            let span = recipe.stages[stage.index].base.span();
-            needs.images.entry(image.clone()).or_insert(span);
-        }
-        for step in &stage.steps {
-            needs.step(step);
-        }
-    }
-    Ok(needs)
+    Ok(Needs::of(recipe, &plan(recipe, None, args, &|_| Some(Config::scratch("amd64")))?))
 }
 
 impl Needs {
+    pub(crate) fn of(recipe: &Recipe, plan: &Plan) -> Needs {
+        let mut needs = Needs::default();
+        for stage in &plan.stages {
+            if let Base::Image(image) = &stage.base {
+                let span = recipe.stages[stage.index].base.span();
+                needs.images.entry(image.clone()).or_insert(span);
+            }
+            for step in &stage.steps {
+                needs.step(step);
+            }
+        }
+        needs
+    }
+
     fn step(&mut self, step: &Step) {
         let froms: Vec<&CopyFrom> = match &step.op {
             Op::Copy(copy) => vec![&copy.from],
@@ -131,6 +134,17 @@ impl super::RunMount {
             MountKind::Tmpfs { .. } => None,
         }
     }
+}
+
+/// The place in the recipe of the stage with this name or number.
+pub(crate) fn stage_index(recipe: &Recipe, target: &str) -> Result<usize, Error> {
+    find_target(recipe, &Stages::new(recipe), Some(target))
+}
+
+/// What a word means in a `FROM` line.
+pub fn expand_global(recipe: &Recipe, args: &BTreeMap<String, String>, word: &Word) -> Result<String, Error> {
+    let expander = Expander::new(recipe);
+    expander.word(word, &globals(&expander, args)?, Mirror::Forbidden)
 }
 
 fn find_target(recipe: &Recipe, stages: &Stages<'_>, target: Option<&str>) -> Result<usize, Error> {
@@ -290,6 +304,16 @@ impl Planner<'_> {
             Kind::Shell(shell) => {
                 state.config.shell = Some(shell.clone());
                 state.commit(format!("SHELL {}", plain_list(shell)), true);
+                return Ok(None);
+            }
+            Kind::Healthcheck(check) => {
+                state.commit(format!("HEALTHCHECK {}", super::quote::healthcheck(check)), true);
+                state.config.healthcheck = Some(check.clone());
+                return Ok(None);
+            }
+            Kind::Maintainer(author) => {
+                state.commit(format!("MAINTAINER {author}"), true);
+                state.config.author.clone_from(author);
                 return Ok(None);
             }
             Kind::Cmd(command) => {

@@ -46,6 +46,32 @@ fn quoted(text: &str) -> String {
     out
 }
 
+/// A health check as Go's `%q` prints it, which takes the number of retries for a character.
+pub(super) fn healthcheck(check: &crate::image::Healthcheck) -> String {
+    let [durations @ .., retries] = check.numbers;
+    let retries = match char::from_u32(retries as u32).unwrap_or(char::REPLACEMENT_CHARACTER) {
+        '\'' => "\\'".to_owned(),
+        '"' => "\"".to_owned(),
+        other => quoted(&other.to_string()).trim_matches('"').to_owned(),
+    };
+    format!(
+        "&{{{} {} '{retries}'}}",
+        quoted_list(&check.test),
+        durations.map(|time| quoted(&duration(time))).join(" ")
+    )
+}
+
+fn duration(nanoseconds: i64) -> String {
+    const MINUTE: i64 = 60_000_000_000;
+    let (minutes, seconds) = (nanoseconds / MINUTE, (nanoseconds % MINUTE) as f64 / 1e9);
+    match minutes {
+        0 if nanoseconds > 0 && seconds < 1.0 => format!("{}ms", nanoseconds as f64 / 1e6),
+        0 => format!("{seconds}s"),
+        1..60 => format!("{minutes}m{seconds}s"),
+        _ => format!("{}h{}m{seconds}s", minutes / 60, minutes % 60),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

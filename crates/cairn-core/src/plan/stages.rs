@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use super::env::{Env, Expander, Mirror};
 use super::{ImageRef, PLATFORM};
-use crate::containerfile::{Error, Kind, Recipe, Stage, Word};
+use crate::containerfile::{Error, Recipe, Stage, Word};
 use crate::digest::Digest;
 use crate::name::Name;
 
@@ -79,7 +79,7 @@ impl<'a> Stages<'a> {
             if let Origin::Stage(base) = origin {
                 wanted[base] = true;
             }
-            for from in self.recipe.stages[index].instructions.iter().flat_map(|i| froms(&i.kind)) {
+            for from in self.recipe.stages[index].instructions.iter().flat_map(|i| i.kind.froms()) {
                 if let Origin::Stage(stage) = self.source(index, from)? {
                     wanted[stage] = true;
                 }
@@ -143,7 +143,14 @@ impl<'a> Stages<'a> {
 }
 
 fn image(recipe: &Recipe, index: usize, word: &Word, name: &str) -> Result<ImageRef, Error> {
-    parse_image(name).map_err(|expected| {
+    let name = recipe.contexts.get(name).map_or(name, String::as_str);
+    let parsed = match recipe.is_application && !name.contains('@') {
+        true => {
+            Err(format!("an earlier stage, or NAME@sha256:…, which this writes: cairn pin {}", recipe.path))
+        }
+        false => parse_image(name),
+    };
+    parsed.map_err(|expected| {
         let names: Vec<&str> =
             recipe.stages[..index].iter().filter_map(|stage| stage.name.as_deref()).collect();
         let near = crate::containerfile::nearest(name, &names);
@@ -160,18 +167,6 @@ fn image(recipe: &Recipe, index: usize, word: &Word, name: &str) -> Result<Image
         };
         recipe.error(word.span(), message, expected)
     })
-}
-
-/// The names behind `--from` and in mounts of one instruction.
-fn froms(kind: &Kind) -> Vec<&Word> {
-    match kind {
-        Kind::Copy(copy) => copy.from.iter().collect(),
-        Kind::Run(run) => {
-            let fields = run.mounts.iter().flat_map(|mount| &mount.fields);
-            fields.filter(|(key, _)| key == "from").filter_map(|(_, value)| value.as_ref()).collect()
-        }
-        _ => Vec::new(),
-    }
 }
 
 #[cfg(test)]

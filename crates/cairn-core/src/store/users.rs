@@ -34,6 +34,11 @@ impl Store {
         paths.filter(|path| !path.is_empty()).map(|path| OsString::from_vec(path).into()).collect()
     }
 
+    /// Notes that the application at `root` uses this store.
+    pub fn register(&self, root: &Path) -> io::Result<()> {
+        register(&self.home, root)
+    }
+
     /// Forgets the package tree that was at `root`.
     pub fn unregister(&self, root: &Path) {
         // What stays is looked at again the next time.

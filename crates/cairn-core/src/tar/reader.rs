@@ -67,6 +67,10 @@ pub struct Reader<R: Read> {
     /// The current entry has holes.
     sparse: Option<Sparse>,
     done: bool,
+    /// Extended attributes are skipped instead of refused.
+    skips_attributes: bool,
+    /// Some entry had file capabilities.
+    had_capabilities: bool,
 }
 
 type Block = [u8; BLOCK];
@@ -86,7 +90,19 @@ impl<R: Read> Reader<R> {
             mtime: (0, 0),
             sparse: None,
             done: false,
+            skips_attributes: false,
+            had_capabilities: false,
         }
+    }
+
+    /// A reader for the layers of any builder: an archive whose extended attributes are skipped.
+    pub fn foreign(source: R) -> Reader<R> {
+        Reader { skips_attributes: true, ..Reader::new(source, Accept::Archive) }
+    }
+
+    /// Whether file capabilities were among the skipped attributes.
+    pub fn had_capabilities(&self) -> bool {
+        self.had_capabilities
     }
 
     /// Whether entries keep the rules of layers, so that no name leads through a link.
@@ -183,6 +199,7 @@ impl<R: Read> Reader<R> {
         let long = records.get("GNU.sparse.name").or_else(|| records.get("path"));
         let mut name = long.cloned().unwrap_or_else(|| self.name(block));
         let mut kind = self.kind(block, records)?;
+        self.had_capabilities |= records.contains_key("SCHILY.xattr.security.capability");
         if self.accept == Accept::Archive {
             // Before there was a type for directories, a slash said it.
             if block[156] == 0 && name.last() == Some(&b'/') {
@@ -359,7 +376,7 @@ impl<R: Read> Reader<R> {
         let accepted = match self.accept {
             Accept::Canonical => known,
             Accept::Layer => known || harmless,
-            Accept::Archive => !decisive,
+            Accept::Archive => !decisive || self.skips_attributes,
         };
         if !accepted {
             return Err(ReadError::Record { offset: self.start, key: key.to_owned() });

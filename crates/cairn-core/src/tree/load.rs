@@ -10,7 +10,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::cache::{Planned, RecipeKey};
-use super::{FileEntry, FileKind, LazyRecipe, Name, Package, StatCache, Tree, read_text};
+use super::{FileEntry, FileKind, LazyRecipe, Name, Package, Reach, StatCache, Tree, read_text};
 use crate::containerfile;
 use crate::containerfile::ignore::{BadPattern, IGNORE_FILES, Patterns};
 use crate::digest::Digest;
@@ -263,12 +263,19 @@ fn load_package(name: &Name, dir: &Path, args: &Arguments, cache: &StatCache) ->
         let almost = ALMOST.iter().find(|name| dir.join(name).is_file());
         return Err(Error::NoRecipe { path: dir.to_owned(), almost: almost.map(ToString::to_string) });
     };
-    let mut walk = Walk { root: dir, ignore: ignore_file(dir)?, cache, files: Vec::new(), bytes: 0, work: 0 };
-    walk.directory(dir, "", 0)?;
-    let mut files = walk.files;
-    files.sort_by(|a, b| a.path.cmp(&b.path));
+    let files = context(dir, &ignore_file(dir)?, None, cache)?;
     let (dir, shared) = (dir.to_owned(), args.args.clone());
-    let package = Package { name: name.clone(), dir, recipe, containerfile, files, needs, args: shared };
+    let package = Package {
+        name: name.clone(),
+        dir,
+        recipe,
+        containerfile,
+        files,
+        needs,
+        args: shared,
+        settings: Vec::new(),
+        application: None,
+    };
     let test = test(&package, args, cache).transpose();
     Ok((package, test))
 }
@@ -333,6 +340,11 @@ fn recipe(
 
 /// What the ignore file of a package hides, under either of its names.
 pub fn ignore_file(dir: &Path) -> Result<Patterns, Error> {
+    let Some((path, text)) = ignore_text(dir)? else { return Ok(Patterns::default()) };
+    Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path, bad })
+}
+
+pub(super) fn ignore_text(dir: &Path) -> Result<Option<(PathBuf, String)>, Error> {
     let mut found: Option<(&str, String)> = None;
     for name in IGNORE_FILES {
         match (read_text(dir, name)?, &found) {
@@ -343,14 +355,27 @@ pub fn ignore_file(dir: &Path) -> Result<Patterns, Error> {
             (Some(text), _) => found = Some((name, text)),
         }
     }
-    let Some((name, text)) = found else { return Ok(Patterns::default()) };
-    Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path: dir.join(name), bad })
+    Ok(found.map(|(name, text)| (dir.join(name), text)))
+}
+
+/// The files of a package, or with `reach` those of an application, sorted.
+pub(super) fn context(
+    dir: &Path,
+    ignore: &Patterns,
+    reach: Option<&Reach>,
+    cache: &StatCache,
+) -> Result<Vec<FileEntry>, Error> {
+    let mut walk = Walk { root: dir, ignore, reach, cache, files: Vec::new(), bytes: 0, work: 0 };
+    walk.directory(dir, "", 0)?;
+    walk.files.sort_by(|a, b| a.path.cmp(&b.path));
+    Ok(walk.files)
 }
 
 /// Collects the context of one package.
 struct Walk<'a> {
     root: &'a Path,
-    ignore: Patterns,
+    ignore: &'a Patterns,
+    reach: Option<&'a Reach>,
     cache: &'a StatCache,
     files: Vec<FileEntry>,
     /// The size of all files.
@@ -372,6 +397,12 @@ impl Walk<'_> {
         for entry in fs::read_dir(dir).map_err(at(dir))? {
             let entry = entry.map_err(at(dir))?;
             let disk = entry.path();
+            if self
+                .reach
+                .is_some_and(|reach| !reach.includes(&format!("{prefix}{}", entry.file_name().display())))
+            {
+                continue;
+            }
             let name = entry.file_name().into_string();
             let Ok(name) = name.as_deref() else {
                 return Err(Error::Entry { path: disk, what: "a name that is not UTF-8" });
@@ -379,7 +410,7 @@ impl Walk<'_> {
             if name.contains(|c: char| c.is_control()) {
                 return Err(Error::Entry { path: disk, what: "a name with control characters" });
             }
-            if depth == 0 && BESIDE.contains(&name) {
+            if depth == 0 && self.reach.is_none() && BESIDE.contains(&name) {
                 continue;
             }
             let path = format!("{prefix}{name}");

@@ -18,14 +18,18 @@ pub struct LazyRecipe {
 impl LazyRecipe {
     /// Parses now: the text may be wrong.
     pub fn parse(path: &str, text: String) -> Result<Self, Error> {
-        let recipe = parse(path, &text)?;
-        let parsed = OnceLock::from(recipe);
-        Ok(Self { path: path.to_owned(), text, parsed })
+        parse(path, &text).map(Self::from)
     }
 
     /// Text that this version of cairn has parsed before.
     pub(super) fn known(path: &str, text: String) -> Self {
         Self { path: path.to_owned(), text, parsed: OnceLock::new() }
+    }
+}
+
+impl From<Recipe> for LazyRecipe {
+    fn from(recipe: Recipe) -> Self {
+        Self { path: recipe.path.clone(), text: recipe.text.clone(), parsed: OnceLock::from(recipe) }
     }
 }
 

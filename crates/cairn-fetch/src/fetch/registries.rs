@@ -80,6 +80,16 @@ impl Fetcher {
         Ok(list.split('"').skip(1).step_by(2).map(str::to_owned).collect())
     }
 
+    /// The names of all files of a Python project, each with the hash that the index states.
+    pub fn pypi_files(&self, name: &str) -> Result<Vec<(String, Digest)>, AttemptError> {
+        let said = clients::pip_index(name)?;
+        let file = |word: &str| {
+            let (url, hash) = word.split_once("#sha256=")?;
+            Some((super::file_name(url).to_owned(), cairn_core::text::hash(hash)?))
+        };
+        Ok(said.split_whitespace().filter_map(file).collect())
+    }
+
     /// The versions of a Python project that are not yanked, each with the names of its files.
     pub fn pypi_versions(&self, name: &str) -> Result<Vec<(String, Vec<String>)>, AttemptError> {
         let said = clients::pip_index(name)?;

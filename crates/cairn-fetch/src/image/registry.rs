@@ -8,7 +8,7 @@ use std::process::{Command, Stdio};
 /// In front of the URL of a repository, this makes a place of it for [`super::pull`].
 pub const PREFIX: &str = "registry+";
 
-pub(super) struct Repository<'a> {
+pub struct Repository<'a> {
     /// `HOST/PATH`.
     name: &'a str,
     https: bool,
@@ -21,11 +21,13 @@ impl<'a> Repository<'a> {
         (!name.contains('@')).then_some(Repository { name, https: scheme != "http" })
     }
 
+    /// The manifest or index with this tag or digest.
     pub fn manifest(&self, tag: &str) -> Result<Vec<u8>, String> {
+        let separator = if tag.contains(':') { '@' } else { ':' };
         self.skopeo(
             Path::new("."),
             "--tls-verify=false",
-            &["inspect", "--raw", &format!("docker://{}:{tag}", self.name)],
+            &["inspect", "--raw", &format!("docker://{}{separator}{tag}", self.name)],
         )
     }
 
@@ -42,6 +44,15 @@ impl<'a> Repository<'a> {
             &from,
             "oci:.:image",
         ];
+        self.skopeo(directory.path(), "--src-tls-verify=false", &copy)?;
+        Ok(directory)
+    }
+
+    /// A directory with the blobs of any image, each named by its hash.
+    pub fn blobs(&self, store: &Store, manifest: &Digest) -> Result<TempDir, String> {
+        let directory = store.tmp_dir().map_err(|error| error.to_string())?;
+        let from = format!("docker://{}@{manifest}", self.name);
+        let copy = ["copy", "--quiet", "--preserve-digests", "--remove-signatures", &from, "dir:."];
         self.skopeo(directory.path(), "--src-tls-verify=false", &copy)?;
         Ok(directory)
     }

@@ -43,7 +43,8 @@ fn packages(document: &Value) -> Option<Vec<(&str, &Value)>> {
     Some(packages)
 }
 
-fn file(name: &str, package: &Value) -> Result<Locked, Error> {
+/// The archive of one entry.
+pub fn file(name: &str, package: &Value) -> Result<Locked, Error> {
     let (version, resolved) = (field(package, "version"), field(package, "resolved"));
     // A project can install a package under another name.
     let name = package.get("name").and_then(Value::as_str).unwrap_or(name);

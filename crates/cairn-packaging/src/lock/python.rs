@@ -26,12 +26,7 @@ pub(super) fn read(
         match ending(&[".tar.gz", ".tar.bz2", ".zip"]).or_else(|| ending(&["-none-any.whl"])) {
             Some((file, hash)) => {
                 let hash = hash.clone().ok_or_else(|| Error::NoHash(name.to_owned()))?;
-                let kind = if file.ends_with(".whl") { "py3" } else { "source" };
-                let initial = name.chars().next().unwrap_or_default();
-                lock.files.push(Locked {
-                    location: format!("{}/{kind}/{initial}/{name}/{file}", Registry::Pypi),
-                    hash,
-                });
+                lock.files.push(Locked { location: location(name, file), hash });
             }
             None if files.is_empty() => return Err(Error::NoHash(name.to_owned())),
             // pip records only the wheel for the machine that it runs on, so there a marker must say so too.
@@ -47,7 +42,7 @@ pub(super) fn read(
 }
 
 /// Whether a package is part of the project's own source.
-fn is_own(package: &Value) -> bool {
+pub fn is_own(package: &Value) -> bool {
     let in_source = |key: &str| package.get("source").is_some_and(|source| source.get(key).is_some());
     in_source("virtual")
         || in_source("editable")
@@ -55,14 +50,14 @@ fn is_own(package: &Value) -> bool {
 }
 
 /// Where a package comes from, unless that is an index.
-fn other_place(package: &Value) -> Option<&str> {
+pub fn other_place(package: &Value) -> Option<&str> {
     let source = ["source", "vcs", "archive", "directory"].iter().find_map(|key| package.get(key))?;
     let place = ["git", "url", "path", "directory"].iter().find_map(|key| source.get(key)?.as_str());
     place.filter(|_| text(source, "type") != "legacy")
 }
 
 /// Names and hashes. Poetry before 1.3 lists them in `metadata`.
-fn files<'a>(package: &'a Value, metadata: Option<&'a Value>) -> Vec<(&'a str, Option<Hash>)> {
+pub fn files<'a>(package: &'a Value, metadata: Option<&'a Value>) -> Vec<(&'a str, Option<Hash>)> {
     let normal = |name: &str| name.to_lowercase().replace(['_', '.'], "-");
     let name = normal(text(package, "name"));
     let old = metadata.and_then(|metadata| metadata.get("files")?.as_table()).into_iter().flatten();
@@ -80,4 +75,11 @@ fn file(file: &Value) -> (&str, Option<Hash>) {
         ["name", "file", "url", "path"].iter().find_map(|key| file.get(key)?.as_str()).unwrap_or_default();
     let hash = file.get("hashes").map_or_else(|| text(file, "hash"), |hashes| text(hashes, "sha256"));
     (name.rsplit('/').next().unwrap_or(name), sha256(hash))
+}
+
+/// Where the registry has a file of a project.
+pub fn location(name: &str, file: &str) -> String {
+    let kind = if file.ends_with(".whl") { "py3" } else { "source" };
+    let initial = name.chars().next().unwrap_or_default();
+    format!("{}/{kind}/{initial}/{name}/{file}", Registry::Pypi)
 }

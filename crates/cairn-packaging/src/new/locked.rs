@@ -85,6 +85,17 @@ pub fn from_text(context: &Context<'_>, name: &Name, kind: &str, text: &str, omi
     })
 }
 
+/// Brings a file of a lock file into the store, and returns its hash.
+pub fn download(context: &Context<'_>, locked: &Locked) -> Result<Digest> {
+    let location = &locked.location;
+    location
+        .parse::<SourceUrl>()
+        .map_err(|expected| Failure::failed(format!("{location:?} is not a source: expected {expected}")))?;
+    let digest = sha256(context, locked, None)?;
+    context.download(location, &[], &digest)?;
+    Ok(digest)
+}
+
 /// The SHA-256 of the file that the lock file means. `likely` is what a definition has for the same location.
 fn sha256(context: &Context<'_>, locked: &Locked, likely: Option<Digest>) -> Result<Digest> {
     let (store, location) = (context.store, &locked.location);

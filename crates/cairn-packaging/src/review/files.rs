@@ -26,10 +26,24 @@ pub fn show(
     let mut before: BTreeMap<&str, (&str, Option<Digest>)> = old.lines().filter_map(entry).collect();
     let mut sources = package.needs.sources.clone();
     sources.retain(|hash, _| old.lines().any(|line| line == format!("source {hash}")));
-    let others = package.files.iter().filter(|file| file.path != RECIPE);
+    let others = package.files.iter().filter(|file| file.path != package.containerfile.path);
+    if let Some(recipe) = before.remove(RECIPE) {
+        before.entry(&package.containerfile.path).or_insert(recipe);
+    }
+    for setting in &package.settings {
+        out.text(&format!("setting: {setting}\n"));
+    }
+    for line in old
+        .lines()
+        .filter(|line| line.starts_with("publisher ") && !package.settings.iter().any(|now| now == line))
+    {
+        out.text(&format!("removed setting: {line}\n"));
+    }
+    for (name, value) in package.args.iter() {
+        out.text(&format!("build argument: {name}={value}\n"));
+    }
     for file in std::iter::once(&package.containerfile).chain(others) {
-        let (path, was) =
-            (format!("packages/{}/{}", package.name, file.path), before.remove(file.path.as_str()));
+        let (path, was) = (package.path_of(&file.path), before.remove(file.path.as_str()));
         match &file.kind {
             FileKind::EmptyDir if was != Some(("dir", None)) => {
                 out.text(&format!("empty directory {path}\n"))
@@ -48,7 +62,9 @@ pub fn show(
                 let hash = was.and_then(|(_, hash)| hash);
                 if hash != Some(*digest) {
                     let old = hash.and_then(|hash| earlier(root, &path, hash));
-                    if let Some(old) = old.as_ref().filter(|_| file.path == RECIPE) {
+                    if let Some(old) =
+                        old.as_ref().filter(|_| file.path == RECIPE && package.application.is_none())
+                    {
                         sources = sources_of(&path, &String::from_utf8_lossy(old))?;
                     }
                     compare(out, store, &path, old.as_deref(), &read(root, &path, *digest)?)?;
@@ -57,7 +73,7 @@ pub fn show(
             _ => {}
         }
     }
-    before.keys().for_each(|path| out.text(&format!("removed packages/{}/{path}\n", package.name)));
+    before.keys().for_each(|path| out.text(&format!("removed {}\n", package.path_of(path))));
     Ok(sources)
 }
 

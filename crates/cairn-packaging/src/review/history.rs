@@ -3,6 +3,7 @@
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{self, Source};
+use cairn_core::tree::Package;
 use cairn_core::tree::{Name, RECIPE};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -16,8 +17,12 @@ pub struct History {
 }
 
 impl History {
-    pub fn new(root: &Path, name: &Name) -> History {
-        History { root: root.to_owned(), name: name.clone(), folder: format!("packages/{name}") }
+    pub fn new(root: &Path, package: &Package) -> History {
+        History {
+            root: root.to_owned(),
+            name: package.name.clone(),
+            folder: package.path_of(".").trim_end_matches("/.").to_owned(),
+        }
     }
 
     /// The full hash of a revision.
@@ -64,7 +69,9 @@ impl History {
     /// The sources that the definition named at `base`.
     pub fn sources(&self, base: &str) -> Result<BTreeMap<Digest, Source>> {
         let path = format!("{}/{RECIPE}", self.folder);
-        let Some(shown) = self.git(&["show", &format!("{base}:./{path}")]).filter(|o| o.status.success())
+        let Some(shown) = self
+            .git(&["show", &format!("{base}:./{path}")])
+            .filter(|o| o.status.success() && self.folder != ".")
         else {
             return Ok(BTreeMap::new());
         };

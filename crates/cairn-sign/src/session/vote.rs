@@ -14,6 +14,7 @@ use cairn_trust::folder;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
+use cairn_trust::verdict::Status;
 use std::path::PathBuf;
 
 const CREATOR: &str = concat!("cairn ", env!("CARGO_PKG_VERSION"));
@@ -44,6 +45,17 @@ impl Session<'_> {
             return Ok(None);
         }
         if self.signer.person.is_machine() && !self.is_reproduced(subject, &record, named)? {
+            return Ok(None);
+        }
+        if let Some(pin) =
+            self.gate.pins(&subject.name).iter().find(|pin| pin.verdict.status() > Status::Unsigned)
+        {
+            let what =
+                format!("{} rests on {pin}, which is not trusted: {}", subject.name, pin.verdict.summary());
+            if named {
+                return Err(Failure::failed(what).hint("cairn pin    # moves to the current images"));
+            }
+            self.output.note(&format!("{what}: not signed"));
             return Ok(None);
         }
         if let Some(input) = self.unvouched_input(subject)? {
@@ -102,7 +114,12 @@ impl Session<'_> {
                     .map_err(doing("read the build records"))?;
                 Ok(record.is_some_and(|record| record.image == *image))
             };
-            let fault = if has(Origin::Built)? { self.unvouched_input(input)? } else { Some(name.clone()) };
+            let pins_are_sound = gate.pins(name).iter().all(|pin| pin.verdict.status() <= Status::Unsigned);
+            let fault = if pins_are_sound && has(Origin::Built)? {
+                self.unvouched_input(input)?
+            } else {
+                Some(name.clone())
+            };
             if fault.is_some() {
                 // An image that was trusted when it was pulled stays good while a new snapshot is signed.
                 let verdict = gate.verdict(name);
@@ -135,6 +152,7 @@ impl Session<'_> {
             definition: subject.definition,
             platform: record.platform.clone(),
             host: host::facts(&record.engine),
+            network: record.had_network(),
         }
     }
 

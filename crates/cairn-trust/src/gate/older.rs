@@ -132,9 +132,12 @@ impl Gate {
             verdict.lower(Status::Withdrawn, format!("withdrawn in snapshot {number}"));
         }
         match inputs::text(&judge.trust.evidence, &version.definition) {
-            Some(text) => inherit_worst(&mut verdict, &inputs::packages(&text), |name, image| {
-                self.verdict_on(name, image)
-            }),
+            Some(text) => {
+                self.inherit_from_pins(&mut verdict, name, Some(&text));
+                inherit_worst(&mut verdict, &inputs::packages(&text), |name, image| {
+                    self.verdict_on(name, image)
+                });
+            }
             None if self.is_wholly_trusted(judge, history, last) => {}
             None => {
                 let why =

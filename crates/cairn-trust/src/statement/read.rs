@@ -167,6 +167,7 @@ fn reproduction(value: &Value) -> Result<Reproduction> {
         definition: cairn.digest("definition")?,
         platform: cairn.text("platform")?.to_owned(),
         host: cairn.host()?,
+        network: optional.get("network").is_ok_and(|value| *value == Value::Bool(true)),
     })
 }
 

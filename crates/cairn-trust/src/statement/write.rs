@@ -48,6 +48,12 @@ fn reproduction(r: &Reproduction) -> Value {
         ("platform", r.platform.as_str().into()),
     ];
     cairn.extend(host(&r.host));
+    let mut optional = vec![
+        ("creator", r.creator.as_str().into()),
+        ("timestamp", r.timestamp.into()),
+        ("cairn", Value::object(cairn)),
+    ];
+    optional.extend(r.network.then_some(("network", Value::Bool(true))));
     let identity = Value::object([("docker-reference", r.reference.as_str().into())]);
     let image = Value::object([("docker-manifest-digest", digest(&r.image))]);
     Value::object([
@@ -55,14 +61,7 @@ fn reproduction(r: &Reproduction) -> Value {
             "critical",
             Value::object([("identity", identity), ("image", image), ("type", SIMPLE_SIGNING.into())]),
         ),
-        (
-            "optional",
-            Value::object([
-                ("creator", r.creator.as_str().into()),
-                ("timestamp", r.timestamp.into()),
-                ("cairn", Value::object(cairn)),
-            ]),
-        ),
+        ("optional", Value::object(optional)),
     ])
 }
 

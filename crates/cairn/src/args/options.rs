@@ -1,5 +1,6 @@
 //! The options of the commands that a build needs.
 
+use super::{Dockerfile, Outputs};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
@@ -56,10 +57,11 @@ pub enum EngineName {
 Examples:
   cairn build zlib               build it and check its digest
   cairn build --dry-run python   what would be built, and for how long
-  cairn build --update zlib      record a new digest")]
+  cairn build --update zlib      record a new digest
+  cairn build -o image.tar .     build the Dockerfile in this directory")]
 pub struct Build {
-    /// Packages: zlib, core/zlib or packages/core/zlib. With :STAGE, build only as far as that
-    /// stage and compare nothing
+    /// Packages (zlib, core/zlib, packages/core/zlib), or the directory of an application.
+    /// With :STAGE, build only as far as that stage and compare nothing
     #[arg(value_name = "NAME[:STAGE]")]
     pub names: Vec<String>,
     #[command(flatten)]
@@ -82,13 +84,17 @@ pub struct Build {
     /// Send $CAIRN_REMOTE_TOKEN and the headers even without TLS
     #[arg(long, requires = "remote")]
     pub remote_insecure: bool,
-    /// Build as if NAME were another package, as with Docker's option: to see, say, whether an
+    /// Build as if NAME were another package, or IMAGE@sha256:…, for example to see whether an
     /// image depends on the compiler that its build began with. Can be given several times
     #[arg(long, value_name = "NAME=OTHER", conflicts_with = "update")]
     pub build_context: Vec<String>,
     /// After a failure, continue with packages that do not need the failed one
     #[arg(short, long)]
     pub keep_going: bool,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
+    #[command(flatten)]
+    pub outputs: Outputs,
     /// For the second build of `reproduce`, whose tree has no digests: say nothing of them
     #[arg(long, hide = true)]
     pub uncompared: bool,
@@ -120,6 +126,8 @@ pub struct Export {
     /// Also call the image localhost/GROUP/NAME, a name that Docker looks up in no registry
     #[arg(long)]
     pub local: bool,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
     #[command(flatten)]
     pub how: How,
     #[command(flatten)]
@@ -166,6 +174,8 @@ pub struct Reproduce {
     /// Where the second build keeps its files [default: the store, or /var/tmp for another user]
     #[arg(long, value_name = "DIR")]
     pub place: Option<PathBuf>,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
 }
 
 /// Who else builds.
@@ -206,6 +216,8 @@ pub struct Diff {
     pub first: String,
     /// The other one
     pub second: String,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
 }
 
 #[derive(Debug, Args)]
@@ -241,6 +253,11 @@ pub struct Fetch {
     /// pypi or tree. An empty URL removes the setting
     #[arg(long, value_name = "[KIND=]URL", conflicts_with_all = ["names", "all"])]
     pub set_mirror: Option<String>,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
+    /// Write what an application's lock files name into DIR, and print Docker's options for it
+    #[arg(long, value_name = "DIR", requires = "names", help_heading = "Applications")]
+    pub locks: Option<PathBuf>,
 }
 
 #[derive(Debug, Args)]
@@ -274,6 +291,8 @@ pub struct Shell {
     /// The command to run instead of a shell
     #[arg(last = true)]
     pub command: Vec<String>,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
 }
 
 /// Called by a server that `cairn build --remote` uses.

@@ -15,7 +15,7 @@ pub struct Status {
 }
 
 /// A publisher to judge by, instead of a clone.
-#[derive(Debug, Args)]
+#[derive(Debug, Args, Default)]
 pub struct Site {
     /// A directory or URL from `cairn publish`, or a registry. Can be repeated [default: $CAIRN_IMAGES]
     #[arg(long, value_name = "PLACE")]

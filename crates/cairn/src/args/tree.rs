@@ -42,6 +42,8 @@ pub struct Lint {
     /// Find unneeded dependencies: build once without each
     #[arg(long, requires = "names")]
     pub unneeded: bool,
+    #[command(flatten)]
+    pub dockerfile: super::Dockerfile,
 }
 
 #[derive(Debug, Args)]

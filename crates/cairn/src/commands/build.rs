@@ -18,6 +18,10 @@ use std::sync::Arc;
 
 /// Builds and compares; prints `sha256:… NAME` for each package that was asked for.
 pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
+    if args.outputs != Default::default() {
+        return Err(Failure::usage("--tag and --output are for the whole build of an application")
+            .hint("cairn export NAME FILE"));
+    }
     let (stages, packages): (Vec<_>, Vec<_>) = args.names.iter().cloned().partition(|n| n.contains(':'));
     if !stages.is_empty() {
         stage::check(args)?;
@@ -63,6 +67,10 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
             output.note(&recorded);
         }
     }
+    for text in &stages {
+        let (name, _) = session::find_stage(&engine.tree, text)?;
+        session::fetch_pins(global, &engine.store, &engine.tree, &[name], args.how.offline, output)?;
+    }
     stage::build(&engine, &stages, output)?;
     if args.names.is_empty() { session::whole(&engine.tree) } else { Ok(()) }
 }
@@ -71,7 +79,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
 fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
     let mut pairs = Vec::new();
     let mut engine = session::engine_on(global, &args.how, args.update, output, |mut tree| {
-        for given in &args.build_context {
+        for given in args.build_context.iter().filter(|_| global.application.is_none()) {
             let (name, other) = given.split_once('=').ok_or_else(|| {
                 Failure::new(
                     Kind::Usage,
@@ -79,7 +87,14 @@ fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
                 )
                 .hint("cairn list    # every package")
             })?;
-            pairs.push((session::find(&tree, name)?, session::find(&tree, other)?));
+            let name = session::find(&tree, name)?;
+            let other = match other.contains('@') {
+                true => tree
+                    .add_image(&name, other.trim_start_matches("docker-image://"))
+                    .map_err(|why| Failure::usage(format!("--build-context {given}: expected {why}")))?,
+                false => session::find(&tree, other)?,
+            };
+            pairs.push((name, other));
         }
         for (name, other) in &pairs {
             tree.stand_in(name, other);
@@ -152,7 +167,7 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
     lines.join("\n")
 }
 
-fn result(built: &Built, recorded: bool) -> Value {
+pub fn result(built: &Built, recorded: bool) -> Value {
     let record = &built.record;
     Value::object([
         ("event", Value::from("built")),

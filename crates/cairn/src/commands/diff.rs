@@ -98,6 +98,9 @@ fn last_build(global: &Global, text: &str) -> Result<Digest> {
     let mut engine = session::engine(global, &How::default(), false, Output::new(global))?;
     let name = session::find(&engine.tree, text)?;
     engine.targets.insert(name.clone());
+    if global.application.is_some() && engine.finished(&name).is_ok_and(|built| built.is_none()) {
+        engine.options.network ^= true;
+    }
     let built = engine.finished(&name).map_err(|e| session::failure(&e))?;
     built.map(|built| built.record.image).ok_or_else(|| {
         Failure::failed(format!("{name} has not been built on this machine as it is now"))

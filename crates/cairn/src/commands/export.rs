@@ -39,12 +39,7 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
         let export = if is_tar { layout::export_tar } else { layout::export };
         export(&engine.store, &image, out).map_err(doing(&writing))
     };
-    // A device or a named pipe takes the bytes, and must not be replaced.
-    if fs::metadata(&args.file).is_ok_and(|found| !found.is_file() && !found.is_dir()) {
-        let stream = File::options().write(true).open(&args.file).map_err(doing(&writing))?;
-        write(&mut BufWriter::with_capacity(1 << 20, stream))?;
-    } else {
-        let bytes = replace(&args.file, write)?;
+    if let Some(bytes) = write_file(&args.file, write)? {
         output.note(&format!("{}: {}, {}", args.file.display(), reference, size(bytes)));
     }
     println!("{} {}", built.record.image, args.file.display());
@@ -52,9 +47,19 @@ pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
 }
 
 /// Whether this is a link such as /dev/stdout.
-fn links_to_stdout(file: &Path) -> bool {
+pub fn links_to_stdout(file: &Path) -> bool {
     let identity = |path: &Path| fs::metadata(path).ok().map(|found| (found.dev(), found.ino()));
     file.is_symlink() && identity(file).is_some_and(|one| Some(one) == identity(Path::new("/proc/self/fd/1")))
+}
+
+/// Returns the size of a regular file. A device or a named pipe takes the bytes, and must not be replaced.
+pub fn write_file(file: &Path, write: impl FnOnce(&mut dyn Write) -> Result<()>) -> Result<Option<u64>> {
+    if !fs::metadata(file).is_ok_and(|found| !found.is_file() && !found.is_dir()) {
+        return replace(file, write).map(Some);
+    }
+    let stream =
+        File::options().write(true).open(file).map_err(doing(format!("write {}", file.display())))?;
+    write(&mut BufWriter::with_capacity(1 << 20, stream)).map(|()| None)
 }
 
 /// Writes a file beside its final place and renames it when it is whole.

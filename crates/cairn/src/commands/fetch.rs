@@ -34,9 +34,14 @@ pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
     let project = Project::find(global)?;
     let store = Arc::new(project::store(global)?);
     let tree = session::tree(&project, &store)?;
-    let sources = StoreSources::new(&project, store, false)?.reporting(output);
+    let sources = StoreSources::new(&project, store.clone(), false)?.reporting(output);
     let Some(folder) = &args.all else {
         let targets = session::targets(&tree, &args.packages)?;
+        session::fetch_pins(global, &store, &tree, &targets, false, output)?;
+        #[cfg(feature = "whole")]
+        if let Some(dir) = &args.locks {
+            return super::application::write_locks(&store, &tree, dir);
+        }
         each(&needed(&tree, &targets)?, output, |digest, source, told| {
             sources.fetch(&source.url, digest, told).map(drop)
         })?;

@@ -10,11 +10,14 @@ use cairn_core::parallel;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::lint::shared_archives::SharedArchives;
-use cairn_packaging::lint::{Finding, definition, image, second_places, sources, unneeded};
+use cairn_packaging::lint::{Finding, assembly, definition, image, second_places, sources, unneeded};
 
 pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     if args.unneeded {
         return run_unneeded(global, &args.packages, output);
+    }
+    if let Some(chosen) = &global.application {
+        return run_application(global, &chosen.name, output);
     }
     let engine = session::engine(global, &How::default(), false, output)?;
     let tree = &engine.tree;
@@ -29,7 +32,11 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
         move |bytes| meter.advance(1, bytes)
     });
     let results = parallel::map(&packages, parallel::cpus(), |package| {
-        let image = built.get(&package.name).map(|built| image::lint(&engine, package, &built.record.image));
+        let image = built.get(&package.name).map(|built| {
+            let mut found = image::lint(&engine, package, &built.record.image)?;
+            found.extend(assembly::lint(&engine, package, &built.record.image)?);
+            Result::Ok(found)
+        });
         (definition(tree, package), sources::lint(package, &engine.store), image.transpose())
     });
     for (package, (definition, sources, image)) in packages.into_iter().zip(results) {
@@ -64,7 +71,20 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     if !unbuilt.is_empty() {
         output.note(&format!("Skipped the image checks for {}: not built yet", unbuilt.join(", ")));
     }
-    let checked = count(names.len(), "package");
+    conclude(problems, &count(names.len(), "package"), output)
+}
+
+/// Builds the application if need be, since only its image is checked.
+fn run_application(global: &Global, name: &Name, output: Output) -> Result<()> {
+    let engine = session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
+    let (package, targets) = (&engine.tree.packages[name], std::slice::from_ref(name));
+    session::fetch(global, &engine, targets, false, output)?;
+    let found = assembly::lint(&engine, package, &session::run(&engine, targets)?[0].record.image)?;
+    found.iter().for_each(|finding| report(package, finding, output));
+    conclude(found.len(), name.as_str(), output)
+}
+
+fn conclude(problems: usize, checked: &str, output: Output) -> Result<()> {
     match problems {
         0 => {
             output.note(&format!("Checked {checked}: no problems"));

@@ -127,7 +127,7 @@ impl Reading<'_> {
     /// Without an earlier review, git says what came before.
     fn by_history(&self, package: &Package, subject: Option<&Subject>, since: Option<&str>) -> Result<()> {
         let Context { project, store, .. } = self.context;
-        let history = History::new(&project.root, &package.name);
+        let history = History::new(&project.root, package);
         let base = since
             .map_or_else(|| Ok(history.recorded_before()), |revision| history.commit(revision).map(Some))?;
         let inputs =

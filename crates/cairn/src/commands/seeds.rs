@@ -1,6 +1,6 @@
 //! `cairn seeds NAME`: the opaque bytes that an image rests on.
 
-use crate::args::{Global, Name};
+use crate::args::{Global, Seeds};
 use crate::error::Result;
 use crate::output::{Output, count, print_json};
 use crate::session;
@@ -9,18 +9,21 @@ pub(super) use cairn_build::seeds::lines;
 use cairn_build::seeds::{Below, Opaque, below, sum};
 use cairn_core::json::Value;
 
-pub fn run(global: &Global, args: &Name, output: Output) -> Result<()> {
+pub fn run(global: &Global, args: &Seeds, output: Output) -> Result<()> {
     let tree = session::read_tree(global)?;
     let target = session::find(&tree, &args.name)?;
-    let Below { found, definitions, sources } = below(&tree, &target)?;
+    let below = below(&tree, &target)?;
+    #[cfg(feature = "whole")]
+    let below = super::application::through_pins(global, below)?;
+    let Below { found, definitions } = below;
     found.iter().for_each(|opaque| show(opaque, output));
     if !output.json {
         println!("{}", sum(&found));
     }
-    let sources = count(sources, "source archive");
+    let sources = count(definitions.values().sum(), "source archive");
     output.note(&format!(
         "(from {} and {sources}; pictures and fonts are not counted)",
-        count(definitions, "definition")
+        count(definitions.len(), "definition")
     ));
     Ok(())
 }

@@ -8,6 +8,7 @@ use crate::containerfile::flags::Flags;
 use crate::containerfile::heredoc::Mark;
 use crate::containerfile::split::{self, NoJson};
 use crate::containerfile::{Add, Arg, Command, Copy, Error, Heredoc, Kind, Pair, Run, Transfer, Word};
+use crate::image::Healthcheck;
 
 /// Parses one line. Also says where the last here-document ends, if there is one.
 pub(super) fn parse(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {
@@ -15,6 +16,7 @@ pub(super) fn parse(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Op
         "RUN" => return run(parser, line),
         "COPY" => return copy(parser, line),
         "ADD" => return add(parser, line),
+        "HEALTHCHECK" => Kind::Healthcheck(healthcheck(parser, line)?),
         _ => {
             Flags::new(parser.source, line.flags.clone(), &line.name, &[], &[])?;
             plain(parser, line)?
@@ -32,6 +34,7 @@ fn plain(parser: &Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
         "USER" => Kind::User(whole(parser, line, "a user, as USER 1000:1000")?),
         "WORKDIR" => Kind::Workdir(whole(parser, line, "a directory")?),
         "STOPSIGNAL" => Kind::StopSignal(whole(parser, line, "a signal, as SIGTERM")?),
+        "MAINTAINER" => Kind::Maintainer(line.rest.text),
         "SHELL" => Kind::Shell(shell(parser, &line)?),
         "CMD" => Kind::Cmd(command(parser, &line)?),
         "ENTRYPOINT" => Kind::Entrypoint(command(parser, &line)?),
@@ -190,9 +193,14 @@ fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), E
         return Err(parser.source.error(flag.span, message, "no such flag: every RUN has the same rights"));
     }
     let flags = Flags::new(parser.source, line.flags.clone(), "RUN", &["network"], &["mount"])?;
-    if let Some(network) = flags.value("network")?
-        && network.text != "none"
-    {
+    let network = flags.value("network")?;
+    let wants_network =
+        parser.is_application && network.as_ref().is_none_or(|network| network.text == "default");
+    if let Some(network) = network.filter(|network| !wants_network && network.text != "none") {
+        if parser.is_application {
+            let expected = "no flag, and cairn build --allow-network";
+            return Err(parser.source.error(network.span(), "RUN never shares the host's network", expected));
+        }
         let expected = "no flag, or --network=none; files come in by ADD --checksum=sha256:… URL";
         return Err(parser.source.error(network.span(), "RUN never has a network", expected));
     }
@@ -207,7 +215,23 @@ fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), E
         Command::Exec(_) => Vec::new(),
     };
     let end = last_end(&heredocs);
-    Ok((Kind::Run(Run { command, heredocs, mounts }), end))
+    Ok((Kind::Run(Run { command, heredocs, wants_network, mounts }), end))
+}
+
+fn healthcheck(parser: &Parser<'_>, line: Line<'_>) -> Result<Healthcheck, Error> {
+    let options = super::healthcheck::options(parser, &line)?;
+    let (kind, rest) = split::first(&line.rest);
+    let test = match kind.text.to_ascii_uppercase().as_str() {
+        "NONE" if rest.text.is_empty() => {
+            return Ok(Healthcheck { test: vec!["NONE".to_owned()], ..Healthcheck::default() });
+        }
+        "CMD" => match command(parser, &Line { rest, ..line })? {
+            Command::Shell(text) => vec!["CMD-SHELL".to_owned(), text],
+            Command::Exec(words) => [vec!["CMD".to_owned()], words].concat(),
+        },
+        _ => return Err(missing(parser, &line, "NONE, or CMD and a command")),
+    };
+    Ok(Healthcheck { test, ..options })
 }
 
 /// Where the line with the last terminator ends.

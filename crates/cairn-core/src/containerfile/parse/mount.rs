@@ -63,6 +63,12 @@ pub(super) fn parse(parser: &Parser<'_>, value: &Word) -> Result<Mount, Error> {
         let name = key.text.to_ascii_lowercase();
         let error =
             |message: String, expected: String| Err(parser.source.error(field.span(), message, expected));
+        // The plan refuses these, so that they may stand in a stage that the target does not need.
+        let is_secret = |kind: &Word| matches!(kind.text.as_str(), "secret" | "ssh");
+        if parser.is_application && name == "type" && value.as_ref().is_some_and(is_secret) {
+            fields = vec![(name, value)];
+            break;
+        }
         if !MOUNT_KEYS.contains(&name.as_str()) {
             let message = format!("a mount has no {:?}", key.text);
             return error(message, format!("one of {}", MOUNT_KEYS.join(" ")));

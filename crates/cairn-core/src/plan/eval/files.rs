@@ -221,7 +221,7 @@ fn destination(
 ) -> Result<String, Error> {
     let dest = &parts.dest;
     let is_dir = dest.is_empty() || dest == "." || dest.ends_with('/') || dest.ends_with("/.");
-    if !is_dir && parts.sources.len() + parts.inline.len() > 1 {
+    if !is_dir && !planner.recipe.is_application && parts.sources.len() + parts.inline.len() > 1 {
         let message = "several sources, and a destination that may be a file";
         let expected = format!("{dest}/ for a directory");
         return Err(planner.recipe.error(line.dest.span(), message, expected));

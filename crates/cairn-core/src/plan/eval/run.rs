@@ -34,6 +34,7 @@ pub(super) fn run(
         mounts: mounts.collect::<Result<_, _>>()?,
         files,
         argv,
+        wants_network: line.wants_network,
     };
     let history = history(state, &run.argv);
     Ok((Op::Run(run), history))

@@ -14,6 +14,8 @@ fn package(text: &str) -> Package {
     let needs = plan::needs(&recipe, &args).unwrap_or_else(|error| panic!("{error}"));
     let kind = FileKind::File { digest: Digest::of(b""), executable: false };
     Package {
+        settings: Vec::new(),
+        application: None,
         name: "core/zlib".parse().expect("a name"),
         dir: PathBuf::from("/nonexistent"),
         containerfile: FileEntry { path: "Containerfile".into(), kind },

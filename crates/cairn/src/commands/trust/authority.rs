@@ -2,10 +2,12 @@
 
 use super::{Context, now, state_file};
 use crate::args::{Global, Site};
+use crate::client::places;
 use crate::error::{Failure, Kind, Result};
 use crate::output::Output;
 use crate::project::{self, Project};
 use crate::{names, session};
+use cairn_app::publishers::Download;
 use cairn_core::digest::Digest;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
@@ -71,12 +73,7 @@ impl Authority {
         purpose: Purpose,
         output: Output,
     ) -> Result<Authority> {
-        let invalid = || {
-            Failure::usage("--root needs sha256: and 64 hex digits")
-                .hint("the team gets it from cairn policy show")
-        };
-        let fingerprint =
-            site.root.as_deref().map(|given| text::hash(given.trim()).ok_or_else(invalid)).transpose()?;
+        let fingerprint = crate::client::fingerprint(site)?;
         let addresses = image.map(Reference::addresses).unwrap_or_default();
         let places = places(site, &addresses);
         let (is_in_tree, offline) = (Project::is_chosen(global), purpose == Purpose::CheckOffline);
@@ -98,7 +95,12 @@ impl Authority {
             }
         }
         let context = Context::open(global)?;
-        Ok(Authority { gate: context.gate()?, store: context.store, tree: Some(context.tree), places })
+        Ok(Authority {
+            gate: context.gate_with(if offline { Download::Never } else { Download::Required })?,
+            store: context.store,
+            tree: Some(context.tree),
+            places,
+        })
     }
 
     /// The package that a reference means.
@@ -225,24 +227,4 @@ impl Search<'_> {
             gate => gate.map(Some),
         }
     }
-}
-
-/// `--from`, else the image's own host, else `$CAIRN_IMAGES`. Spaces separate places, except in a directory's name.
-fn places(site: &Site, addresses: &[String]) -> Vec<String> {
-    if site.from.is_empty() && !addresses.is_empty() {
-        return addresses.iter().map(|address| url(address)).collect();
-    }
-    let given = if site.from.is_empty() {
-        std::env::var("CAIRN_IMAGES").into_iter().collect()
-    } else {
-        site.from.clone()
-    };
-    let words = given.iter().flat_map(|text| {
-        if Path::new(text).is_dir() { vec![text.as_str()] } else { text.split_whitespace().collect() }
-    });
-    let is_address = |word: &str| {
-        !Path::new(word).exists()
-            && Reference::parse(&format!("{word}/")).is_ok_and(|parsed| parsed.host().is_some())
-    };
-    words.map(|word| if is_address(word) { url(word) } else { word.to_owned() }).collect()
 }

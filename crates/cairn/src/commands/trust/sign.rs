@@ -80,8 +80,8 @@ fn with_session(
         }
         for file in near_miss::litter(&context.tree.packages[&subject.name]) {
             output.warn(&format!(
-                "packages/{}/{file} is part of what you signed; if others lack it, remove it and sign again",
-                subject.name
+                "{} is part of what you signed; if others lack it, remove it and sign again",
+                context.tree.packages[&subject.name].path_of(file)
             ));
         }
     };

@@ -49,6 +49,7 @@ pub fn run(global: &Global, args: &Verify, output: Output) -> Result<()> {
                 print_json(&json(&answer));
             } else {
                 show(&answer);
+                show_pins(authority, &answer.name);
             }
         }
         if is_summary {
@@ -157,10 +158,21 @@ fn show(answer: &Answer) {
     }
 }
 
+fn show_pins(authority: &Authority, name: &Name) {
+    let Some(package) = authority.tree.as_ref().and_then(|tree| tree.packages.get(name)) else { return };
+    for (image, digest) in package.pins().filter(|(image, _)| !package.is_lock(image)) {
+        let judged = authority.gate.pins(name).iter().find(|pin| pin.name == image && pin.digest == digest);
+        let verdict = judged
+            .map_or("opaque: cairn.toml names no publisher for it".to_owned(), |pin| pin.verdict.summary());
+        println!("  pins {image}@{digest}: {}", visible_line(verdict));
+    }
+}
+
 fn people(tally: &Tally) {
     for vote in &tally.votes {
         let host = &vote.said.host;
-        let facts = [host.engine.as_str(), &host.cpu, &host.distribution];
+        let mut facts = vec![host.engine.as_str(), &host.cpu, &host.distribution];
+        facts.extend(vote.said.network.then_some("--allow-network"));
         println!(
             "  reproduced by {} ({}) on {} with {}",
             vote.person,

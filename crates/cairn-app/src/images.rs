@@ -1,0 +1,208 @@
+//! Fetching a pinned image from a published directory, an OCI layout or a registry.
+//!
+//! Every document and layer is checked against the digest that names it before it is read. An image from another
+//! builder is converted to the canonical form, under the limits of a source archive.
+
+use std::fs::File;
+use std::io::{self, BufRead, BufReader, Read, Seek};
+use std::path::Path;
+
+use cairn_build::drivers::normal::Builder;
+use cairn_build::pinned;
+use cairn_core::digest::{self, Digest};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
+use cairn_core::json::Value;
+use cairn_core::plan::PLATFORM;
+use cairn_core::store::Store;
+use cairn_core::tar::{Accept, Reader};
+use cairn_fetch::image::registry::{PREFIX, Repository};
+use cairn_packed::Packing;
+use cairn_trust::pins;
+use cairn_trust::reference::url;
+
+use crate::publishers::{Download, Publishers};
+
+type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+/// The image that a pin stands for, from the store if it is there.
+pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
+    let mut failure = Failure::failed(format!("cannot fetch {name}@{pin}"));
+    if let Some(image) = pinned::find(from.store, &pin) {
+        return Ok(image);
+    } else if from.download == Download::Never {
+        return Err(failure.cause("it is not in the store").hint("leave out --offline once"));
+    }
+    from.report.note(&format!("Fetching {name}"));
+    let repository = pins::repository(name);
+    let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());
+    places.retain(|place| !place.starts_with("https://docker.io"));
+    places.extend(registry(name));
+    for place in places {
+        match from_place(from, &place, pin).map(|()| pinned::find(from.store, &pin)) {
+            Ok(Some(image)) => return Ok(image),
+            Ok(None) => failure = failure.cause(format!("{place}: the image is not valid")),
+            Err(why) => failure = failure.cause(format!("{place}: {why}")),
+        }
+    }
+    Err(failure.hint("set CAIRN_IMAGES to a place that has it; a registry needs skopeo"))
+}
+
+/// The digest that a registry has under the tag in `name` now.
+pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
+    let tag = name.rsplit('/').next().and_then(|last| last.split_once(':')).map_or("latest", |(_, tag)| tag);
+    let place = registry(name).unwrap_or_default();
+    Ok(Digest::of(&Repository::at(&place).ok_or("it is in no registry")?.manifest(tag)?))
+}
+
+fn registry(name: &str) -> Option<String> {
+    let repository = pins::repository(name);
+    (!repository.starts_with("localhost/")).then(|| format!("{PREFIX}{}", url(&repository)))
+}
+
+fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
+    let (store, registry) = (from.store, Repository::at(place));
+    let (digest, manifest) = manifest(pin, |digest| match &registry {
+        Some(registry) => registry.manifest(&digest.to_string()),
+        None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex())),
+    })?;
+    let parts = Parts::of(&Value::parse(&manifest)?)
+        .ok_or("its manifest is not valid, or names over 4 GiB in a layer")?;
+    match registry {
+        Some(registry) => import(from, pin, &manifest, &parts, registry.blobs(store, &digest)?.path()),
+        None if !place.contains("://") => {
+            import(from, pin, &manifest, &parts, &Path::new(place).join("blobs/sha256"))
+        }
+        None => {
+            cairn_fetch::image::from(store, place, &digest, from.report)?;
+            Ok(pinned::record(store, &pin, &digest)?)
+        }
+    }
+}
+
+/// The manifest for this platform, below any indexes.
+fn manifest(
+    mut digest: Digest,
+    read: impl Fn(Digest) -> std::result::Result<Vec<u8>, String>,
+) -> Attempt<(Digest, Vec<u8>)> {
+    for _ in 0..4 {
+        let bytes = read(digest)?;
+        if Digest::of(&bytes) != digest {
+            return Err(format!("what it sent is not {digest}").into());
+        }
+        let document = Value::parse(&bytes)?;
+        let Some(entries) = document.get("manifests").and_then(Value::as_array) else {
+            return Ok((digest, bytes));
+        };
+        if document.get("layers").is_some() {
+            return Err("a document is both an index and a manifest".into());
+        }
+        let ours = entries.iter().find(|entry| entry.get("platform").is_some_and(is_our_platform));
+        let entry = ours.or_else(|| entries.iter().find(|entry| entry.get("platform").is_none()));
+        digest = entry.and_then(descriptor).ok_or(format!("its index has no image for {PLATFORM}"))?.digest;
+    }
+    Err("its indexes are nested too deeply".into())
+}
+
+fn is_our_platform(platform: &Value) -> bool {
+    let [os, architecture, variant] = ["os", "architecture", "variant"]
+        .map(|key| platform.get(key).and_then(Value::as_str).unwrap_or_default());
+    format!("{os}/{architecture}") == PLATFORM && matches!(variant, "" | "v1" | "v8")
+}
+
+struct Parts {
+    config: Layer,
+    layers: Vec<Layer>,
+}
+
+impl Parts {
+    fn of(manifest: &Value) -> Option<Parts> {
+        let config =
+            descriptor(manifest.get("config")?).filter(|config| config.size <= MAX_DOCUMENT as u64)?;
+        let layers: Vec<_> = manifest
+            .get("layers")?
+            .as_array()
+            .unwrap_or_default()
+            .iter()
+            .map(descriptor)
+            .collect::<Option<_>>()?;
+        (layers.len() <= MAX_LAYERS).then_some(Parts { config, layers })
+    }
+}
+
+/// One with `urls` would send skopeo to any address.
+fn descriptor(value: &Value) -> Option<Layer> {
+    let size = u64::try_from(value.get("size")?.as_number()?).ok()?;
+    let digest = value.get("digest")?.as_str()?.parse().ok()?;
+    (size <= Builder::MAX_BYTES && value.get("urls").is_none()).then_some(Layer { digest, size })
+}
+
+/// Takes an image from a directory of blobs.
+fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, blobs: &Path) -> Attempt<()> {
+    let (store, mut document) = (from.store, Vec::new());
+    let open = |part: &Layer| -> Attempt<File> {
+        let path = blobs.join(part.digest.hex());
+        let missing = || format!("it has no blob {}", part.digest);
+        checked_copy(
+            store,
+            File::open(path.is_file().then_some(path).ok_or_else(missing)?)?,
+            part.digest,
+            part.size,
+        )
+    };
+    open(&parts.config)?.read_to_end(&mut document)?;
+    let (config, diff_ids) = image::read_foreign_config(&document)?;
+    if diff_ids.len() != parts.layers.len() {
+        return Err("its manifest and its config have different numbers of layers".into());
+    }
+    let (mut builder, mut layers) = (Builder::new(store)?, Vec::new());
+    for (part, diff_id) in parts.layers.iter().zip(diff_ids) {
+        let mut file = open(part)?;
+        if part.digest != diff_id {
+            let mut compressed = BufReader::new(file);
+            let packing =
+                Packing::of(compressed.fill_buf()?).ok_or("a layer is not what its config names")?;
+            file = checked_copy(store, packing.unpack(compressed), diff_id, Builder::MAX_BYTES)?;
+        }
+        layers.push(canonical(from, &mut builder, file)?);
+    }
+    if layers == parts.layers && image::read(manifest, &document).is_ok() {
+        store.put_blob(&document)?;
+        return Ok(pinned::record(store, &pin, &store.put_blob(manifest)?)?);
+    }
+    Ok(pinned::save(store, &pin, &config, &layers)?)
+}
+
+/// A private copy, so that the bytes that were hashed are the bytes that are used.
+fn checked_copy(store: &Store, source: impl Read, expected: Digest, limit: u64) -> Attempt<File> {
+    let mut copy = File::create_new(store.tmp_dir()?.path().join("blob"))?;
+    let (found, size) = digest::copy(source.take(limit + 1), &copy)?;
+    if size > limit {
+        return Err(format!("{expected} is larger than its limit of {limit} bytes").into());
+    } else if found != expected {
+        return Err(format!("expected {expected}, got {found}").into());
+    }
+    copy.rewind()?;
+    Ok(copy)
+}
+
+fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) -> Attempt<Layer> {
+    let mut strict = Reader::new(BufReader::new(&tar), Accept::Canonical);
+    let mut entries = std::iter::from_fn(|| strict.next_entry().transpose()).enumerate();
+    let is_canonical = entries.all(|(number, entry)| entry.is_ok() && number < Builder::MAX_FILES);
+    tar.rewind()?;
+    if is_canonical {
+        let mut writer = from.store.blob_writer()?;
+        io::copy(&mut tar, &mut writer)?;
+        let (digest, size) = writer.commit(None)?;
+        return Ok(Layer { digest, size });
+    }
+    let mut reader = Reader::foreign(BufReader::new(tar));
+    while let Some(entry) = reader.next_entry()? {
+        builder.add(entry, &mut reader)?;
+    }
+    if reader.had_capabilities() {
+        from.report.warn("this image has file capabilities, which images built on it will lack");
+    }
+    Ok(builder.finish_layer()?)
+}

@@ -1,0 +1,89 @@
+//! From a directory, its settings and the command line to a tree of one package.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use cairn_core::containerfile::{self, Kind, Recipe};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::application::{self, GROUP, Selection};
+use cairn_core::tree::{Name, Package, StatCache, Tree};
+
+use crate::locks;
+use crate::settings::Settings;
+
+/// What the command line says. It overrides the settings.
+#[derive(Debug, Default)]
+pub struct Options {
+    pub file: Option<PathBuf>,
+    pub target: Option<String>,
+    pub args: BTreeMap<String, String>,
+    /// Names that stand for pinned images.
+    pub contexts: BTreeMap<String, String>,
+}
+
+/// The application's name. It does not depend on the directory, which differs between clones.
+pub fn name(settings: &Settings) -> Result<Name> {
+    let name = format!("{GROUP}/{}", settings.name.as_deref().unwrap_or("main"));
+    name.parse().map_err(|error| Failure::failed("the name in cairn.toml is not valid").because(&error))
+}
+
+/// The Dockerfile that is built unless `-f` names another.
+pub fn dockerfile(dir: &Path, settings: &Settings) -> Result<PathBuf> {
+    let missing = || {
+        Failure::usage(format!("{} has no Dockerfile or Containerfile", dir.display()))
+            .hint("name the file with -f")
+    };
+    settings
+        .file
+        .as_ref()
+        .map(|file| dir.join(file))
+        .or_else(|| application::dockerfile(dir))
+        .ok_or_else(missing)
+}
+
+pub fn tree(
+    dir: &Path,
+    name: Name,
+    settings: &Settings,
+    options: Options,
+    cache: &StatCache,
+) -> Result<Tree> {
+    let unreadable =
+        |error: &dyn std::error::Error| Failure::failed("the application cannot be built").because(error);
+    let file = options.file.map_or_else(|| dockerfile(dir, settings), Ok)?;
+    let text = application::read_dockerfile(&file).map_err(|error| unreadable(&error))?;
+    let mut recipe = containerfile::parse_application(&file.to_string_lossy(), &text)
+        .map_err(|error| unreadable(&error))?;
+    recipe.contexts = options.contexts;
+    let locks = locks::bind(dir, settings, &mut recipe)?;
+    let mut args = settings.args.clone();
+    args.extend(options.args);
+    // As in Docker, an argument that no line declares changes nothing.
+    let declared = declared_args(&recipe);
+    args.retain(|name, _| declared.contains(name.as_str()));
+    let target = options.target.or_else(|| settings.target.clone());
+    let selection = Selection { name, dir: dir.to_owned(), target, args, locks };
+    Tree::of_application(selection, recipe, cache).map_err(|error| unreadable(&error))
+}
+
+/// What in the context would give others, or Docker, another result.
+pub fn warnings(package: &Package) -> Vec<String> {
+    let mut warnings = Vec::new();
+    let Some(application) = &package.application else { return warnings };
+    if package.files.iter().any(|file| Path::new(&file.path).starts_with(".git")) {
+        warnings
+            .push("the build copies .git, which differs between clones: add it to .dockerignore".to_owned());
+    }
+    if !application.unlisted.is_empty() {
+        let names = application.unlisted.join(", ");
+        warnings
+            .push(format!("cairn leaves {names} out of the context; for Docker to do so, use .dockerignore"));
+    }
+    warnings
+}
+
+fn declared_args(recipe: &Recipe) -> BTreeSet<&str> {
+    let lines = recipe.stages.iter().flat_map(|stage| &stage.instructions);
+    let in_stages = lines.filter_map(|line| if let Kind::Arg(args) = &line.kind { Some(args) } else { None });
+    in_stages.flatten().chain(&recipe.global_args).map(|arg| arg.name.as_str()).collect()
+}

@@ -1,0 +1,125 @@
+//! Dependencies from a lock file, as an image that a RUN line mounts: `RUN --mount=from=cargo-lock,…`.
+//!
+//! The name stands for a pin whose digest comes from the lock file's text. Every file in that image is checked
+//! against a hash in the lock file, so the text decides the image.
+
+mod cargo;
+mod git;
+mod npm;
+mod python;
+
+use std::collections::BTreeMap;
+use std::path::Path;
+
+use cairn_build::drivers::normal::Builder;
+use cairn_build::pinned;
+use cairn_build::steps::Key;
+use cairn_core::containerfile::Recipe;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::image::Config;
+use cairn_core::plan::PLATFORM;
+use cairn_core::tar::Kind;
+use cairn_core::tree::{Package, read_text};
+use cairn_core::{parallel, text};
+use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_packaging::Context;
+use cairn_packaging::lock::Locked;
+use cairn_packaging::new::locked;
+
+use crate::settings::Settings;
+
+/// The names that need no setting, and the files that each may stand for.
+const USUAL: [(&str, &[&str]); 3] = [
+    ("cargo-lock", &["Cargo.lock"]),
+    ("npm-lock", &["npm-shrinkwrap.json", "package-lock.json"]),
+    ("python-lock", &["uv.lock", "pylock.toml", "poetry.lock", "requirements.txt"]),
+];
+
+type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+
+pub fn is_lock(settings: &Settings, name: &str) -> bool {
+    !candidates(settings, name).is_empty()
+}
+
+fn candidates<'a>(settings: &'a Settings, name: &str) -> Vec<&'a str> {
+    let usual =
+        || USUAL.iter().filter(|(usual, _)| *usual == name).flat_map(|(_, files)| *files).copied().collect();
+    settings.locks.get(name).map_or_else(usual, |file| vec![file.as_str()])
+}
+
+/// Gives each such name in the recipe its pin. Returns the file behind each.
+pub(crate) fn bind(dir: &Path, settings: &Settings, recipe: &mut Recipe) -> Result<BTreeMap<String, String>> {
+    let mut files = BTreeMap::new();
+    for name in recipe.stages.iter().flat_map(|stage| stage.references()).map(|word| &word.text) {
+        let candidates = candidates(settings, name);
+        let is_stage = recipe.stages.iter().any(|stage| stage.name.as_ref() == Some(name));
+        if candidates.is_empty() || is_stage || recipe.contexts.contains_key(name) {
+            continue;
+        }
+        let file = candidates.iter().find(|file| dir.join(file).exists()).ok_or_else(|| {
+            Failure::failed(format!("{name} needs {}", candidates.join(" or ")))
+                .hint(format!("for a file elsewhere, add {name} = \"PATH\" to [locks] in cairn.toml"))
+        })?;
+        recipe.contexts.insert(name.clone(), format!("{name}@{}", read(dir, file)?.1));
+        files.insert(name.clone(), (*file).to_owned());
+    }
+    Ok(files)
+}
+
+/// The text of a lock file, and its pin.
+fn read(dir: &Path, file: &str) -> Result<(String, Digest)> {
+    let text = read_text(dir, file).map_err(doing(format!("read {file}")))?.unwrap_or_default();
+    let mut key = Key::new("lock file 1");
+    key.text(PLATFORM).text(file).text(&text);
+    Ok((text, key.finish()))
+}
+
+/// Makes the image for the lock file behind `name`, unless the store has it.
+pub fn fetch(context: &Context<'_>, package: &Package, name: &str, offline: bool) -> Result<()> {
+    let Some(file) = package.application.as_ref().and_then(|application| application.locks.get(name)) else {
+        return Ok(());
+    };
+    let (text, pin) = read(&package.dir, file)?;
+    let failure = Failure::failed(format!("cannot fetch the dependencies in {file}"));
+    if pinned::find(context.store, &pin).is_some() {
+        return Ok(());
+    } else if offline {
+        return Err(failure.cause("they are not in the store").hint("leave out --offline once"));
+    }
+    let make = || -> Attempt<()> {
+        let mut layer = Builder::new(context.store)?;
+        match file {
+            _ if file.ends_with("Cargo.lock") => cargo::add(context, &text, &mut layer)?,
+            _ if file.ends_with(".json") => npm::add(context, &text, &mut layer)?,
+            _ if file.ends_with(".txt") => python::add_requirements(context, &text, &mut layer)?,
+            _ => python::add(context, &text, &mut layer)?,
+        }
+        Ok(pinned::save(context.store, &pin, &Config::scratch("amd64"), &[layer.finish_layer()?])?)
+    };
+    make().map_err(|why| {
+        failure.cause(why).hint("or let the RUN line download them: cairn build --allow-network")
+    })
+}
+
+/// Brings files into the store, and returns their hashes in the same order.
+fn download(context: &Context<'_>, files: &[Locked]) -> Attempt<Vec<Digest>> {
+    context.report.note(&format!("Fetching {}", text::count(files.len(), "locked file")));
+    let results = parallel::map(files, MAX_DOWNLOADS, |file| locked::download(context, file));
+    Ok(results.into_iter().collect::<Result<_>>().map_err(|failure| failure.line())?)
+}
+
+fn add_source(context: &Context<'_>, layer: &mut Builder<'_>, path: &str, source: &Digest) -> Attempt<()> {
+    let file = context.store.open_source(source)?;
+    Ok(layer.add_own(path, Kind::File { size: file.metadata()?.len() }, 0o644, file)?)
+}
+
+/// A string in a TOML table; empty if there is none.
+fn field<'a>(table: &'a toml::Value, key: &str) -> &'a str {
+    table.get(key).and_then(toml::Value::as_str).unwrap_or_default()
+}
+
+/// An array in a TOML table; empty if there is none.
+fn list<'a>(table: &'a toml::Value, key: &str) -> &'a [toml::Value] {
+    table.get(key).and_then(toml::Value::as_array).map_or(&[], Vec::as_slice)
+}

@@ -1,0 +1,145 @@
+//! `cairn.toml`: whose images a project trusts, and how its application is built. docs/applications.md lists the keys.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+use cairn_core::atomic::write_whole;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::text;
+use cairn_core::tree::application::SETTINGS;
+use cairn_core::tree::{Tree, read_text};
+use cairn_trust::pins;
+use toml::{Table, Value};
+
+/// In the place of a fingerprint.
+const UNSIGNED: &str = "unsigned";
+
+#[derive(Debug, Default)]
+pub struct Settings {
+    pub name: Option<String>,
+    pub file: Option<String>,
+    pub target: Option<String>,
+    pub args: BTreeMap<String, String>,
+    /// The lock file behind each name.
+    pub locks: BTreeMap<String, String>,
+    /// The fingerprint of the root at each address; `None` if it has no signers.
+    pub publishers: BTreeMap<String, Option<Digest>>,
+    /// Images that may be used although signatures are missing.
+    pub unvouched: BTreeSet<Digest>,
+    path: PathBuf,
+    text: String,
+}
+
+impl Settings {
+    /// The settings in `dir`; the defaults if it has none.
+    pub fn read(dir: &Path) -> Result<Settings> {
+        let text = read_text(dir, SETTINGS).map_err(doing(format!("read {SETTINGS}")))?;
+        Settings::parse(dir.join(SETTINGS), text.unwrap_or_default())
+    }
+
+    /// Adds the publishers that are recorded beside a Dockerfile outside the top of its context.
+    pub fn add_beside(&mut self, dockerfile: &Path) -> Result<()> {
+        let other = Settings::read(dockerfile.parent().unwrap_or(dockerfile))?;
+        for (address, root) in other.publishers {
+            if *self.publishers.entry(address.clone()).or_insert(root) != root {
+                return Err(Failure::failed(format!(
+                    "{} and {} disagree about {address}",
+                    self.path.display(),
+                    other.path.display()
+                )));
+            }
+        }
+        self.unvouched.extend(other.unvouched);
+        Ok(())
+    }
+
+    /// The publisher that an image's name is under, and the rest of the name.
+    pub fn publisher_of(&self, name: &str) -> Option<(&str, String)> {
+        self.publishers.keys().rev().find_map(|address| Some((address.as_str(), pins::below(address, name)?)))
+    }
+
+    /// Makes the publishers of its pins part of each package's definition, so that signatures cover them.
+    pub fn bind(&self, tree: &mut Tree) {
+        for package in tree.packages.values_mut() {
+            let used: BTreeSet<&str> =
+                package.pins().filter_map(|(name, _)| Some(self.publisher_of(name)?.0)).collect();
+            let line = |address| format!("publisher {address} {}", fingerprint(self.publishers[address]));
+            package.settings.extend(used.into_iter().map(line));
+        }
+    }
+
+    pub fn set_publisher(&mut self, address: &str, root: Option<Digest>) -> Result<()> {
+        if self.publishers.get(address) == Some(&root) {
+            Ok(())
+        } else {
+            self.set("publishers", address, &fingerprint(root))
+        }
+    }
+
+    pub fn allow_unvouched(&mut self, name: &str, image: Digest) -> Result<()> {
+        if self.unvouched.contains(&image) { Ok(()) } else { self.set("unvouched", &image.to_string(), name) }
+    }
+
+    /// Writes one entry, and leaves the other lines as they are.
+    fn set(&mut self, table: &str, key: &str, value: &str) -> Result<()> {
+        let ending = if self.text.contains("\r\n") { "\r\n" } else { "\n" };
+        let (heading, entry) = (format!("[{table}]"), format!("{key:?} = {value:?}"));
+        let mut lines: Vec<&str> =
+            self.text.lines().filter(|line| !line.trim().starts_with(&format!("{key:?}"))).collect();
+        match lines.iter().position(|line| line.trim().starts_with(&heading)) {
+            Some(at) => lines.insert(at + 1, &entry),
+            None => lines.extend(&["", &heading, &entry][usize::from(self.text.is_empty())..]),
+        }
+        let by_hand =
+            |_| Failure::failed(format!("cannot edit {SETTINGS}")).hint(format!("add {entry} to {heading}"));
+        *self = Settings::parse(self.path.clone(), lines.join(ending) + ending).map_err(by_hand)?;
+        write_whole(&self.path, self.text.as_bytes())
+    }
+
+    fn parse(path: PathBuf, text: String) -> Result<Settings> {
+        let mut settings = Settings { path, text, ..Settings::default() };
+        let table = settings.text.parse::<Table>().map_err(|error| error.to_string());
+        let read = table.and_then(|table| {
+            table
+                .iter()
+                .try_for_each(|(key, value)| settings.take(key, value).map_err(|why| format!("{key}: {why}")))
+        });
+        read.map_err(|why| Failure::failed(format!("{} is not valid", settings.path.display())).cause(why))?;
+        Ok(settings)
+    }
+
+    fn take(&mut self, key: &str, value: &Value) -> std::result::Result<(), &'static str> {
+        let string = |value: &Value| value.as_str().map(str::to_owned).ok_or("expected a string");
+        let table = || -> std::result::Result<BTreeMap<_, _>, _> {
+            let entries = value.as_table().ok_or("expected a table")?.iter();
+            entries.map(|(key, value)| Ok((key.clone(), string(value)?))).collect()
+        };
+        let hash = |text: &str| text::hash(text).ok_or("expected sha256: and 64 hex digits");
+        match key {
+            "name" => self.name = Some(string(value)?),
+            "file" => self.file = Some(string(value)?),
+            "target" => self.target = Some(string(value)?),
+            "args" => self.args = table()?,
+            "locks" => self.locks = table()?,
+            "unvouched" => {
+                self.unvouched =
+                    table()?.keys().map(|key| hash(key)).collect::<std::result::Result<_, _>>()?
+            }
+            "publishers" => {
+                for (address, root) in table()? {
+                    let root = (root != UNSIGNED).then(|| hash(&root)).transpose()?;
+                    if self.publishers.insert(pins::address(&address), root).is_some() {
+                        return Err("an address is listed twice");
+                    }
+                }
+            }
+            _ => return Err("expected one of name, file, target, args, locks, publishers, unvouched"),
+        }
+        Ok(())
+    }
+}
+
+fn fingerprint(root: Option<Digest>) -> String {
+    root.map_or(UNSIGNED.to_owned(), |root| root.to_string())
+}

@@ -1,0 +1,75 @@
+//! The files of an image as a container sees them, read straight from its layers.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::io::{self, Read, Seek, SeekFrom};
+
+use cairn_core::image::Image;
+use cairn_core::store::Store;
+use cairn_core::tar::{self, Entry, Kind};
+
+use crate::diff::{self, File, Side};
+
+/// Every layer was checked against its digest when this was made.
+pub struct Contents<'a> {
+    store: &'a Store,
+    files: BTreeMap<Vec<u8>, File>,
+}
+
+impl<'a> Contents<'a> {
+    /// Hard links appear as copies.
+    pub fn read(store: &'a Store, image: &Image) -> Result<Contents<'a>, diff::Error> {
+        let side = Side { image, blobs: &store.home().join("blobs/sha256") };
+        Ok(Contents { store, files: diff::read_files(side, true)? })
+    }
+
+    /// In the order of a layer: a directory comes before what is in it.
+    pub fn entries(&self) -> Vec<&Entry> {
+        let mut entries: Vec<_> = self.files.values().map(|file| &file.entry).collect();
+        entries.sort_by(|a, b| tar::order(&a.path, &b.path));
+        entries
+    }
+
+    /// Whether `other` has something else at the path of one of these entries.
+    pub fn conflicts(&self, entry: &Entry, other: &Contents<'_>) -> bool {
+        let ours = &self.files[&entry.path];
+        other
+            .files
+            .get(&entry.path)
+            .is_some_and(|theirs| (&theirs.entry.kind, theirs.digest) != (&entry.kind, ours.digest))
+    }
+
+    /// Lays the files of `other` over these.
+    pub fn extend(&mut self, other: Contents<'_>) {
+        self.files.extend(other.files);
+    }
+
+    /// The content of one of the entries.
+    pub fn open(&self, entry: &Entry) -> io::Result<impl Read + use<>> {
+        let file = &self.files[&entry.path];
+        let mut layer = fs::File::open(self.store.blob_path(&file.layer))?;
+        layer.seek(SeekFrom::Start(file.offset))?;
+        Ok(layer.take(entry.size()))
+    }
+
+    /// What a path leads to, with links followed inside the image.
+    pub fn resolve(&self, path: &[u8]) -> Option<&Entry> {
+        let mut pending: Vec<&[u8]> = path.rsplit(|byte| *byte == b'/').collect();
+        let (mut reached, mut links) = (Vec::new(), 0..40);
+        while let Some(name) = pending.pop() {
+            match name {
+                b"" | b"." => {}
+                b".." => drop(reached.pop()),
+                _ => {
+                    reached.push(name);
+                    if let Kind::Symlink { target } = &self.files.get(&reached.join(&b'/'))?.entry.kind {
+                        links.next()?;
+                        reached.truncate(if target.starts_with(b"/") { 0 } else { reached.len() - 1 });
+                        pending.extend(target.rsplit(|byte| *byte == b'/'));
+                    }
+                }
+            }
+        }
+        self.files.get(&reached.join(&b'/')).map(|file| &file.entry)
+    }
+}

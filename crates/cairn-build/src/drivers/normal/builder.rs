@@ -1,0 +1,120 @@
+//! A canonical layer from entries in any order, as other people's archives have them.
+//!
+//! No name reaches the disk. The writer refuses an entry below a link or a file.
+
+use std::collections::BTreeMap;
+use std::fs::File;
+use std::io::{self, BufWriter, Read};
+
+use cairn_core::digest;
+use cairn_core::image::Layer;
+use cairn_core::store::Store;
+use cairn_core::tar::{Entry, Kind, order};
+
+use super::{Content, Node, NormalError, write};
+
+pub struct Builder<'a> {
+    store: &'a Store,
+    scratch: File,
+    /// By path, and whether it is the opaque marker of that directory.
+    nodes: BTreeMap<(Vec<u8>, bool), Node>,
+    /// The directories of earlier layers, for a layer that leaves its parents out.
+    directories: BTreeMap<Vec<u8>, Entry>,
+    bytes: u64,
+    count: usize,
+}
+
+impl<'a> Builder<'a> {
+    pub const MAX_BYTES: u64 = 4 << 30;
+    pub const MAX_FILES: usize = 250_000;
+
+    pub fn new(store: &'a Store) -> Result<Self, NormalError> {
+        let (nodes, directories) = Default::default();
+        Ok(Builder { store, scratch: scratch(store)?, nodes, directories, bytes: 0, count: 0 })
+    }
+
+    /// Adds an entry of root's.
+    pub fn add_own(
+        &mut self,
+        path: impl Into<Vec<u8>>,
+        kind: Kind,
+        mode: u32,
+        data: impl Read,
+    ) -> Result<(), NormalError> {
+        self.add(Entry { path: path.into(), kind, mode, uid: 0, gid: 0 }, data)
+    }
+
+    pub fn add_text(&mut self, path: &str, text: &str) -> Result<(), NormalError> {
+        self.add_own(path, Kind::File { size: text.len() as u64 }, 0o644, text.as_bytes())
+    }
+
+    /// Adds an entry. Of two with the same path the later one counts.
+    pub fn add(&mut self, mut entry: Entry, data: impl Read) -> Result<(), NormalError> {
+        if self.bytes.saturating_add(entry.size()) > Self::MAX_BYTES {
+            return Err(NormalError::TooLarge);
+        }
+        let mut content = None;
+        match &entry.kind {
+            Kind::File { size } => {
+                let (hash, length) = digest::copy(data.take(*size), &self.scratch)?;
+                if length != *size {
+                    return Err(io::Error::from(io::ErrorKind::UnexpectedEof).into());
+                }
+                content = Some(Content { file: self.count, start: self.bytes, hash });
+                self.bytes += size;
+            }
+            Kind::Hardlink { target } => {
+                let [path, name] =
+                    [&entry.path, target].map(|path| String::from_utf8_lossy(path).into_owned());
+                let file = self
+                    .nodes
+                    .get(&(target.clone(), false))
+                    .ok_or(NormalError::LinkOut { path, target: name })?;
+                (entry, content) = (Entry { path: entry.path, ..file.entry.clone() }, file.content);
+            }
+            Kind::Symlink { .. } => entry.mode = 0o777,
+            Kind::Whiteout | Kind::Opaque => (entry.mode, entry.uid, entry.gid) = (0, 0, 0),
+            _ => {}
+        }
+        self.add_parents(&entry)?;
+        self.insert(entry, content)
+    }
+
+    /// Stores the layer. What is added afterwards goes into the next one.
+    pub fn finish_layer(&mut self) -> Result<Layer, NormalError> {
+        let mut nodes: Vec<Node> = std::mem::take(&mut self.nodes).into_values().collect();
+        nodes.sort_by(|a, b| order(&a.entry.path, &b.entry.path));
+        let directories = nodes.iter().map(|node| &node.entry).filter(|entry| entry.kind == Kind::Dir);
+        self.directories.extend(directories.map(|entry| (entry.path.clone(), entry.clone())));
+        let contents = std::mem::replace(&mut self.scratch, scratch(self.store)?);
+        (self.bytes, self.count) = (0, 0);
+        let writer = write(nodes, contents, BufWriter::with_capacity(1 << 20, self.store.blob_writer()?))?;
+        let (digest, size) = writer.into_inner().map_err(io::IntoInnerError::into_error)?.commit(None)?;
+        Ok(Layer { digest, size })
+    }
+
+    fn add_parents(&mut self, entry: &Entry) -> Result<(), NormalError> {
+        let slashes = (0..entry.path.len()).filter(|at| entry.path[*at] == b'/');
+        for end in slashes.chain((entry.kind == Kind::Opaque).then_some(entry.path.len())).rev() {
+            let path = entry.path[..end].to_vec();
+            if self.nodes.contains_key(&(path.clone(), false)) {
+                break;
+            }
+            let below = self.directories.get(&path).cloned();
+            self.insert(below.unwrap_or(Entry { path, kind: Kind::Dir, mode: 0o755, uid: 0, gid: 0 }), None)?;
+        }
+        Ok(())
+    }
+
+    fn insert(&mut self, entry: Entry, content: Option<Content>) -> Result<(), NormalError> {
+        self.count += 1;
+        self.nodes
+            .insert((entry.path.clone(), entry.kind == Kind::Opaque), Node { entry, content, mtime: (0, 0) });
+        if self.count > Self::MAX_FILES { Err(NormalError::TooLarge) } else { Ok(()) }
+    }
+}
+
+/// A file without a name.
+fn scratch(store: &Store) -> Result<File, NormalError> {
+    Ok(File::create_new(store.tmp_dir()?.path().join("contents"))?)
+}

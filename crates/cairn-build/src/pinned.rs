@@ -1,0 +1,37 @@
+//! Images that a definition pins by digest.
+//!
+//! A canonical image is in the store as it is. Any other pin, such as an index, an image with compressed layers
+//! or a lock file, has a record that names the canonical image made from it.
+
+use cairn_core::digest::Digest;
+use cairn_core::image::{self, Config, Image, Layer};
+use cairn_core::layout;
+use cairn_core::store::{Error, Store};
+
+use crate::steps::Key;
+
+/// The key of that record.
+pub fn key(pin: &Digest) -> Digest {
+    let mut key = Key::new("pinned image 1");
+    key.bytes(pin.as_bytes());
+    key.finish()
+}
+
+/// The image that a pin stands for, if the store has all of it.
+pub fn find(store: &Store, pin: &Digest) -> Option<Image> {
+    let recorded = || String::from_utf8(store.get_step(&key(pin)).ok()??).ok()?.parse().ok();
+    let image = layout::image(store, &recorded().unwrap_or(*pin)).ok()?;
+    image.layers.iter().all(|layer| store.has_blob(&layer.digest)).then_some(image)
+}
+
+/// Records that a pin stands for the image with this manifest.
+pub fn record(store: &Store, pin: &Digest, manifest: &Digest) -> Result<(), Error> {
+    store.put_step(&key(pin), manifest.to_string().as_bytes())
+}
+
+/// Stores the image that a pin stands for. Its layers are in the store already.
+pub fn save(store: &Store, pin: &Digest, config: &Config, layers: &[Layer]) -> Result<(), Error> {
+    let assembled = image::assemble(config, layers);
+    store.put_blob(&assembled.config_bytes)?;
+    record(store, pin, &store.put_blob(&assembled.manifest_bytes)?)
+}

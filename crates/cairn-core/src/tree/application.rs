@@ -1,0 +1,169 @@
+//! An application: any directory with a Dockerfile, read as a tree of one package.
+//!
+//! Its context holds only the files that some instruction can reach, so other files are neither hashed nor
+//! part of the definition digest.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use super::load::{self, at};
+use super::{Error, FileEntry, FileKind, Name, Package, Reach, StatCache, Tree, read_text};
+use crate::containerfile::ignore::Patterns;
+use crate::containerfile::{self, Recipe};
+use crate::digest::Digest;
+use crate::image::Config;
+use crate::plan::{self, Needs, Plan};
+use crate::text;
+
+/// The settings of an application, or of a tree that pins images.
+pub const SETTINGS: &str = "cairn.toml";
+/// The group in the name of every application.
+pub const GROUP: &str = "app";
+
+/// What to read.
+#[derive(Clone, Debug)]
+pub struct Selection {
+    pub name: Name,
+    /// The context.
+    pub dir: PathBuf,
+    pub target: Option<String>,
+    pub args: BTreeMap<String, String>,
+    pub locks: BTreeMap<String, String>,
+}
+
+/// What an application has beyond a package.
+#[derive(Debug)]
+pub struct Application {
+    /// What the context leaves out.
+    pub hidden: Patterns,
+    /// cairn's own files that it leaves out although the ignore file does not, and that Docker would copy.
+    pub unlisted: Vec<&'static str>,
+    /// The lock file that each name such as `cargo-lock` stands for.
+    pub locks: BTreeMap<String, String>,
+}
+
+/// The file that Docker, or else Podman, builds in a directory.
+pub fn dockerfile(dir: &Path) -> Option<PathBuf> {
+    ["Dockerfile", "dockerfile", "Containerfile"]
+        .map(|name| dir.join(name))
+        .into_iter()
+        .find(|path| path.is_file())
+}
+
+/// The name under which the logs of the application in `dir` are kept.
+pub fn log_name(dir: &Path) -> Name {
+    let hash = Digest::of(dir.as_os_str().as_encoded_bytes()).hex();
+    format!("{GROUP}/{}", &hash[..16]).parse().expect("hex digits are a valid name")
+}
+
+/// Whether `dir` is a package tree. Many applications have a directory `packages` too.
+pub fn is_tree(dir: &Path) -> bool {
+    let list = |dir: PathBuf| fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
+    let has_package =
+        || list(dir.join("packages")).flat_map(list).any(|package| package.join(super::RECIPE).exists());
+    dir.join("packages").is_dir()
+        && (dockerfile(dir).is_none() && !dir.join(SETTINGS).exists() || has_package())
+}
+
+/// The text of a Dockerfile, with its byte order mark.
+pub fn read_dockerfile(path: &Path) -> Result<String, Error> {
+    let meta = fs::metadata(path).map_err(at(path))?;
+    if !meta.is_file() || meta.len() > containerfile::MAX_SIZE as u64 {
+        return Err(Error::Entry { path: path.to_owned(), what: "not a regular file of at most 4 MiB" });
+    }
+    let bytes = fs::read(path).map_err(at(path))?;
+    Ok(text::utf8(&bytes).map_err(|why| Error::Text { path: path.to_owned(), why })?.to_owned())
+}
+
+/// The files in `dir` that record and sign its image, and so cannot be among its inputs.
+pub fn records(dir: &Path) -> Vec<&'static str> {
+    let mut names = Vec::new();
+    if dir.join(format!("digests/{GROUP}.txt")).exists() {
+        names.extend(["digests", "reproduced.tsv"]);
+    }
+    if dir.join("trust/keys").exists() {
+        names.extend(["signatures", "snapshots", "trust"]);
+    }
+    names
+}
+
+impl Tree {
+    /// The tree whose only package is this application.
+    pub fn of_application(
+        selection: Selection,
+        mut recipe: Recipe,
+        cache: &StatCache,
+    ) -> Result<Tree, Error> {
+        let Selection { name, dir, target, args, locks } = selection;
+        let invalid = |error| Error::Recipe(Box::new(error));
+        if let Some(target) = &target {
+            recipe.stages.truncate(plan::stage_index(&recipe, target).map_err(invalid)? + 1);
+        }
+        let (plan, mut reach) = outline(&recipe, &args).map_err(invalid)?;
+        reach.add(locks.values());
+        let application = Application::read(&dir, Path::new(&recipe.path), &reach, locks)?;
+        let mut files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+        // COPY follows a link that it names, and that may lead anywhere in the context.
+        if files.iter().any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path)) {
+            reach = Reach::new(["/"]);
+            files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+        }
+        let path = Path::new(&recipe.path);
+        let containerfile = FileEntry {
+            path: path.strip_prefix(&dir).unwrap_or(path).display().to_string(),
+            kind: FileKind::File { digest: Digest::of(recipe.text.as_bytes()), executable: false },
+        };
+        let mut settings = vec![format!("application stage {}", recipe.stages.len() - 1)];
+        settings.extend(recipe.contexts.iter().map(|(name, image)| format!("context {name} {image}")));
+        let package = Package {
+            name: name.clone(),
+            dir,
+            containerfile,
+            files,
+            settings,
+            needs: Needs::of(&recipe, &plan),
+            recipe: recipe.into(),
+            args: Arc::new(args),
+            application: Some(Arc::new(application)),
+        };
+        Ok(Tree { packages: BTreeMap::from([(name, package)]), ..Tree::default() })
+    }
+}
+
+impl Application {
+    fn read(
+        dir: &Path,
+        file: &Path,
+        reach: &Reach,
+        locks: BTreeMap<String, String>,
+    ) -> Result<Application, Error> {
+        let own = format!("{}.dockerignore", file.file_name().unwrap_or_default().to_string_lossy());
+        let (path, text) = match read_text(file.parent().unwrap_or(dir), &own)? {
+            Some(text) => (file.with_file_name(own), text),
+            None => load::ignore_text(dir)?.unwrap_or_default(),
+        };
+        let parse =
+            |text: &str| Patterns::ignore_file(text).map_err(|bad| Error::Ignore { path: path.clone(), bad });
+        let (ignored, mut unlisted) = (parse(&text)?, records(dir));
+        let hidden = parse(&format!("{text}\n{}", unlisted.join("\n")))?;
+        unlisted.retain(|name| reach.includes(name) && !ignored.fit(name) && dir.join(name).exists());
+        Ok(Application { hidden, unlisted, locks })
+    }
+}
+
+/// Plans without the base images, whose variables are not known yet: once as if they set none, and once as if
+/// they set every variable that the file mentions. If that changes what is copied, anything may be.
+fn outline(recipe: &Recipe, args: &BTreeMap<String, String>) -> Result<(Plan, Reach), containerfile::Error> {
+    let mentioned = recipe.text.split('$').skip(1).filter_map(|rest| {
+        rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
+    });
+    let bare = Config::scratch("amd64");
+    let full = Config { env: mentioned.map(|name| format!("{name}=1")).collect(), ..bare.clone() };
+    match [bare, full].map(|base| plan::plan(recipe, None, args, &|_| Some(base.clone()))) {
+        [Ok(first), Ok(second)] if Reach::of(&first) == Reach::of(&second) => Ok((first, Reach::of(&second))),
+        [Ok(plan), _] | [_, Ok(plan)] => Ok((plan, Reach::new(["/"]))),
+        [Err(error), _] => Err(error),
+    }
+}

@@ -1,0 +1,91 @@
+//! Images that a definition pins under the name of a publisher, and that publisher's verdict on them.
+
+use std::fmt;
+use std::rc::Rc;
+
+use cairn_core::digest::Digest;
+use cairn_core::tree::Name;
+
+use crate::verdict::{Status, Verdict};
+
+/// A judged pin.
+#[derive(Debug, Clone)]
+pub struct Pin {
+    /// As the definition has it.
+    pub name: String,
+    pub digest: Digest,
+    pub verdict: Rc<Verdict>,
+}
+
+impl Pin {
+    /// The pin of a publisher that the settings record as having no signers.
+    pub fn unsigned(name: &str, digest: Digest) -> Pin {
+        Pin::with(name, digest, Status::Unsigned, "nobody has signed: its publisher has no signers")
+    }
+
+    pub fn refused(name: &str, digest: Digest, why: &str) -> Pin {
+        Pin::with(name, digest, Status::Refused, why)
+    }
+
+    fn with(name: &str, digest: Digest, status: Status, why: &str) -> Pin {
+        Pin { name: name.to_owned(), digest, verdict: Rc::new(Verdict::new(status, [why.to_owned()])) }
+    }
+}
+
+impl fmt::Display for Pin {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}@{}", self.name, self.digest)
+    }
+}
+
+/// An image's name as `HOST/PATH`, with Docker's defaults and without a tag. Every spelling of a name gives the
+/// same text, so that none escapes its publisher's verdict.
+pub fn repository(name: &str) -> String {
+    let name = name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).map_or(name, |(name, _)| name);
+    address(&if name.contains('/') { name.to_owned() } else { format!("library/{name}") })
+}
+
+/// The same for the part in front of a publisher's packages. A scheme and a login are dropped.
+pub fn address(text: &str) -> String {
+    let (is_url, text) = (text.contains("://"), text.to_lowercase());
+    let text = text.split_once("://").map_or(&*text, |(_, rest)| rest).trim_end_matches('/');
+    let (host, path) = text.split_at(text.find('/').unwrap_or(text.len()));
+    if !is_url && host != "localhost" && !host.contains(['.', ':']) {
+        return format!("docker.io/{text}");
+    }
+    let host = host.rsplit('@').next().unwrap_or(host);
+    let (host, port) =
+        host.rsplit_once(':').map_or((host, ""), |(host, port)| (host, port.trim_start_matches('0')));
+    let host = match host.trim_end_matches('.') {
+        "index.docker.io" | "registry-1.docker.io" => "docker.io",
+        host => host,
+    };
+    if matches!(port, "" | "80" | "443") { format!("{host}{path}") } else { format!("{host}:{port}{path}") }
+}
+
+/// What follows a publisher's address in an image's name, if the image is under that address.
+pub fn below(address: &str, name: &str) -> Option<String> {
+    Some(repository(name).strip_prefix(address)?.strip_prefix('/')?.to_owned())
+}
+
+/// The package that such a path ends with: `GROUP/NAME`, or `GROUP-NAME` alone.
+pub fn package(path: &str) -> Option<Name> {
+    let start = path.rmatch_indices('/').nth(1).map_or(0, |(at, _)| at + 1);
+    path[start..].parse().or_else(|_| Name::from_flat(path)).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_spelling_of_a_name_escapes_its_publisher() {
+        for name in ["Images.Example/core/a:1", "images.example.:443/core/a", "images.example:0443/core-a"] {
+            let found =
+                below(&address("https://ada:secret@images.example/"), name).and_then(|path| package(&path));
+            assert_eq!(found, "core/a".parse().ok(), "{name}");
+        }
+        assert_eq!(below(&address("index.docker.io/team"), "team/core-a").as_deref(), Some("core-a"));
+        assert_eq!(below("images.example", "images.example.org/core/a"), None);
+    }
+}

@@ -1,0 +1,116 @@
+//! The options for applications.
+
+use super::Site;
+use clap::Args;
+use std::path::PathBuf;
+
+/// How an application is built. cairn.toml can hold the first three.
+#[derive(Debug, Args, Clone, Default, PartialEq, Eq)]
+pub struct Dockerfile {
+    /// The Dockerfile [default: Dockerfile or Containerfile in the directory]
+    #[arg(short = 'f', long = "file", id = "dockerfile", value_name = "FILE", help_heading = HEADING)]
+    pub file: Option<PathBuf>,
+    /// The stage that becomes the image [default: the last]
+    #[arg(long, value_name = "STAGE", help_heading = HEADING)]
+    pub target: Option<String>,
+    /// A build argument; without a value, that of the environment. Can be repeated
+    #[arg(long, value_name = "NAME[=VALUE]", help_heading = HEADING)]
+    pub build_arg: Vec<String>,
+    /// Give a network to the RUN lines that do not say --network=none
+    #[arg(long, help_heading = HEADING)]
+    pub allow_network: bool,
+}
+
+impl Dockerfile {
+    /// The build arguments that have a value.
+    pub fn args(&self) -> impl Iterator<Item = (String, String)> {
+        self.build_arg.iter().filter_map(|given| match given.split_once('=') {
+            Some((name, value)) => Some((name.to_owned(), value.to_owned())),
+            None => Some((given.clone(), std::env::var(given).ok()?)),
+        })
+    }
+
+    /// Those that Docker gives to every RUN line, declared or not.
+    pub fn proxies(&self) -> Vec<(String, String)> {
+        let known = ["http_proxy", "https_proxy", "all_proxy", "no_proxy"];
+        self.args().filter(|(name, _)| known.contains(&name.to_lowercase().as_str())).collect()
+    }
+}
+
+const HEADING: &str = "Applications";
+
+#[derive(Debug, Args, Default, PartialEq, Eq)]
+pub struct Outputs {
+    /// The image's name in an image file. Can be repeated
+    #[arg(short, long, value_name = "NAME[:TAG]", help_heading = HEADING)]
+    pub tag: Vec<String>,
+    /// Write the image to FILE.tar, its files to a directory, or as type=oci|docker|local|tar,dest=PATH says
+    #[arg(short, long, value_name = "WHERE", help_heading = HEADING)]
+    pub output: Vec<String>,
+}
+
+#[derive(Debug, Args)]
+pub struct Seeds {
+    /// A package, or the directory of an application
+    pub name: String,
+    #[command(flatten)]
+    pub dockerfile: Dockerfile,
+}
+
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  cairn pin --from images.example.org --root sha256:FINGERPRINT   move to a publisher's images
+  cairn pin                                                       update the digests
+  cairn pin --check                                               for CI")]
+pub struct Pin {
+    /// The Dockerfile, or its directory
+    #[arg(default_value = ".")]
+    pub file: PathBuf,
+    #[command(flatten)]
+    pub site: Site,
+    /// Change nothing, and fail if a pin is missing, stale or withdrawn
+    #[arg(long)]
+    pub check: bool,
+    /// Also pin images that lack signatures
+    #[arg(long)]
+    pub unvouched: bool,
+}
+
+#[derive(Debug, Args)]
+#[command(after_help = "Example:\n  cairn compose curl ca-certificates")]
+pub struct Compose {
+    /// The packages. The first one that has a command gives it to the image
+    #[arg(value_name = "NAME", required = true)]
+    pub names: Vec<String>,
+    /// The file to create
+    #[arg(short, long, value_name = "FILE", default_value = "Containerfile")]
+    pub output: PathBuf,
+    #[command(flatten)]
+    pub site: Site,
+    /// Also pin images that lack signatures
+    #[arg(long)]
+    pub unvouched: bool,
+}
+
+/// The application that a command is about.
+#[derive(Debug, Clone)]
+pub struct Application {
+    /// Absolute, without links.
+    pub dir: PathBuf,
+    pub name: cairn_core::tree::Name,
+    pub dockerfile: Dockerfile,
+    /// `--build-context`.
+    pub contexts: Vec<String>,
+}
+
+impl Application {
+    /// Whether the command line builds something other than cairn.toml describes.
+    pub fn is_variant(&self) -> bool {
+        let Dockerfile { file, target, build_arg, .. } = &self.dockerfile;
+        file.is_some()
+            || target.is_some()
+            || build_arg.len() > self.dockerfile.proxies().len()
+            || !self.contexts.is_empty()
+    }
+}

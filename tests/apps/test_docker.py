@@ -1,0 +1,37 @@
+"""What only applications may write gives the digest of stock Docker."""
+
+import buildkit
+from application import ApplicationTest
+from world import HOST, TOP, World, signed
+
+LINES = [
+    "COPY a b /bin",
+    "COPY a b /new",
+    "COPY d e /new",
+    "COPY d a /new",
+    "WORKDIR /w\nCOPY a b d .",
+    "HEALTHCHECK CMD wget -q localhost || exit 1",
+    'HEALTHCHECK --interval=90s --timeout=500ms --start-period=2h --retries=10 CMD ["a", "b"]\nSHELL ["/bin/sh"]',
+    "HEALTHCHECK --retries=3 --start-interval=1.5s CMD a\nHEALTHCHECK NONE",
+    "MAINTAINER Ada <ada@example.org>",
+    'RUN --network=default echo "$LC_ALL$TZ" >/locale',
+    "RUN --mount=type=cache,id=c,target=/x echo 1 >/x/f\nRUN --mount=type=cache,id=c,target=/y cp /y/f /f",
+]
+
+
+class Docker(ApplicationTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.require(buildkit.start(), "root and Debian's BuildKit")
+
+    def test_the_digest_is_dockers(self) -> None:
+        for name in "a", "b", "d/c", "e/f":
+            self.write(name, name * ord(name[0]))
+        for lines in LINES:
+            with self.subTest(lines):
+                self.with_shell(lines)
+                self.assertEqual(self.digest(), buildkit.digest(self.dir))
+
+    def test_also_on_a_pinned_image(self) -> None:
+        self.write("Dockerfile", f"FROM {HOST}/{TOP}@{World(signed()).recorded(TOP)}\nCOPY Dockerfile /\n")
+        self.assertEqual(self.digest(), buildkit.digest(self.dir))

@@ -1,0 +1,108 @@
+"""Pinned images that cairn did not build."""
+
+import gzip
+import hashlib
+import io
+import json
+import os
+import re
+import tarfile
+
+from application import ApplicationTest, free_port, wait_for
+from world import CHECKOUT
+
+OCI = "application/vnd.oci.image"
+
+
+def layer(*entries: str) -> bytes:
+    """Each entry is NAME=TEXT, NAME>TARGET for a symbolic link, or NAME<TARGET for a hard one."""
+    out = io.BytesIO()
+    with tarfile.open(fileobj=out, mode="w") as archive:
+        for name, kind, text in (re.split("([=<>])", entry) for entry in entries):
+            info = tarfile.TarInfo(name)
+            info.mtime, info.pax_headers = (1_700_000_000, {"SCHILY.xattr.user.note": "x"})
+            info.type = {"=": tarfile.REGTYPE, ">": tarfile.SYMTYPE, "<": tarfile.LNKTYPE}[kind]
+            info.size, info.linkname = (len(text), "") if kind == "=" else (0, text)
+            archive.addfile(info, io.BytesIO(text.encode()))
+    return out.getvalue()
+
+
+def sha256(data: bytes) -> str:
+    return f"sha256:{hashlib.sha256(data).hexdigest()}"
+
+
+class Images(ApplicationTest):
+    def blob(self, kind: str, content: bytes | dict) -> dict:
+        if isinstance(content, dict):
+            content = json.dumps(content | {"schemaVersion": 2, "mediaType": f"{OCI}.{kind}"}).encode()
+        self.write(f"layout/blobs/sha256/{sha256(content)[7:]}", "").write_bytes(content)
+        return {"mediaType": f"{OCI}.{kind}", "digest": sha256(content), "size": len(content)}
+
+    def image(self, *layers: bytes, architecture: str = "amd64") -> dict:
+        platform = {"os": "linux", "architecture": architecture}
+        config = platform | {"rootfs": {"type": "layers", "diff_ids": [sha256(one) for one in layers]}}
+        config["config"] = {"Hostname": "", "OnBuild": None, "Env": ["APP=/srv", "SOURCE=note"]}
+        compressed = [self.blob("layer.v1.tar+gzip", gzip.compress(one, mtime=0)) for one in layers]
+        manifest = {"config": self.blob("config.v1+json", config), "layers": compressed}
+        return self.blob("manifest.v1+json", manifest) | {"platform": platform}
+
+    def test_a_registrys_image_is_usable_offline_afterwards_and_named_as_opaque(self) -> None:
+        ours = self.image(
+            layer("./a/old=1", "b/gone=1", "z=1", "c<z"), layer("a/.wh..wh..opq=", "a/new=2", "b/.wh.gone=")
+        )
+        index = self.blob("index.v1+json", {"manifests": [self.image(layer("x=1"), architecture="s390x"), ours]})
+        self.write("layout/index.json", json.dumps({"schemaVersion": 2, "manifests": [index]}))
+        self.write("layout/oci-layout", '{"imageLayoutVersion": "1.0.0"}')
+        port = free_port()
+        settings = f"version: 0.1\nstorage: {{inmemory: {{}}}}\nhttp: {{addr: '127.0.0.1:{port}'}}\n"
+        registry = self.start("docker-registry", "serve", self.write("registry.yml", settings))
+        wait_for(port)
+        self.write("note", "3")
+        for number, option in enumerate(["--format=v2s2", "--dest-compress-format=zstd", "--preserve-digests"]):
+            name = f"127.0.0.1:{port}/some/thing{number}:1"
+            self.call(
+                "skopeo",
+                "--insecure-policy",
+                "copy",
+                "-a",
+                option,
+                "--dest-tls-verify=0",
+                "oci:layout",
+                f"docker://{name}",
+            )
+            self.write("Dockerfile", f"FROM {name}\nWORKDIR $APP\nCOPY $SOURCE .\n")
+            self.cairn("pin", status=1)
+            self.cairn("pin", "--unvouched")
+            out = self.files()
+            found = {str(path.relative_to(out)): path.read_text() for path in out.rglob("*") if path.is_file()}
+            self.assertEqual(found, {"a/new": "2", "c": "1", "z": "1", "srv/note": "3"})
+        registry.kill()
+        self.assertIn("equal", self.cairn("reproduce", "--with=none", "."))
+        self.assertRegex(self.cairn("seeds", "."), "some/thing.*opaque")
+
+    def refused(self, image: dict) -> str:
+        self.write("Dockerfile", f"FROM localhost/a/b@{image['digest']}\n")
+        return self.cairn("build", "-o", "out", ".", status=1, CAIRN_IMAGES="layout")
+
+    def test_a_layer_cannot_write_outside_or_fill_the_disk(self) -> None:
+        outside = self.root / "outside"
+        outside.mkdir()
+        for entries in (["../outside/a=1"], [f"l>{outside}", "l/a=1"], [f"a<{self.write('secret', '1')}"]):
+            self.assertIn("cannot fetch", self.refused(self.image(layer(*entries))))
+        self.assertEqual(os.listdir(outside), [])
+        huge = tarfile.TarInfo("huge")
+        huge.size = 5 << 30
+        self.assertIn("4 GiB", self.refused(self.image(huge.tobuf() + bytes(1024))))
+        self.cairn("fsck")
+
+    def test_a_swapped_layer_is_refused(self) -> None:
+        image, [right, wrong] = (self.image(layer("a=1")), [gzip.compress(layer(f"a={n}"), mtime=0) for n in "12"])
+        (self.dir / "layout/blobs/sha256" / sha256(right)[7:]).write_bytes(wrong)
+        self.assertIn(sha256(right), self.refused(image))
+
+    def test_this_repositorys_definitions_use_no_foreign_image(self) -> None:
+        files = [file for name in ("Containerfile", "*test") for file in CHECKOUT.glob(f"packages/*/*/{name}")]
+        self.assertGreater(len(files), 100)
+        self.assertEqual(
+            [file for file in files if file.is_file() and re.search(r"@(sha256:|\$\{?[A-Z])", file.read_text())], []
+        )
