@@ -1,0 +1,10 @@
+FROM pallet/go-dev AS build
+WORKDIR /src
+# After adding a dependency, run `go mod vendor` and commit vendor/.
+COPY . .
+RUN CGO_ENABLED=0 go build -trimpath -o /hello .
+
+FROM pallet/static
+COPY --from=build /hello /
+USER 1000:1000
+ENTRYPOINT ["/hello"]

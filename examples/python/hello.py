@@ -1,0 +1,3 @@
+import idna
+
+print("Hello from Python, to", idna.encode("bücher.example").decode())
