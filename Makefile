@@ -11,10 +11,16 @@
 #   make bench                time cairn beside Docker and Buildah, and write docs/performance.md
 #
 # ENGINE=docker|podman|buildah builds with that engine; add PLAIN=1 to build without cairn (docs/engines.md).
+# PLATFORM=linux/arm64 builds, signs or verifies for arm64 (docs/arm64.md).
 
 CAIRN ?= target/release/cairn
 ENGINE ?= embedded
+# Only from the command line: many environments use this name for something else.
+PLATFORM =
 CAIRN_FLAGS ?=
+override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
+export PLATFORM
+HOST = $(shell uname -m)-unknown-linux-gnu
 
 .PHONY: all build reproduce sign verify test check quick dist release bench clean tool builder remote
 .DEFAULT_GOAL := all
@@ -31,7 +37,7 @@ tool:
 # compiles that (crates/cairn/src/lazy_compile.rs); from then on the whole program builds, too.
 builder:
 ifeq ($(wildcard target/release/deps/libcairn_trust-*.rlib),)
-	@$(if $(wildcard target/builder/cairn),,cargo fetch --locked --target x86_64-unknown-linux-gnu)
+	@$(if $(wildcard target/builder/cairn),,cargo fetch --locked --target $(HOST))
 	@cargo build --profile builder --locked $(if $(wildcard target/builder/cairn),--quiet) -p cairn --no-default-features
 	@mkdir -p target/release && ln -sf ../builder/cairn target/release/cairn
 else
@@ -89,7 +95,7 @@ dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
 	$(CAIRN) completions bash | install -Dm644 /dev/stdin $(DIST)/share/bash-completion/completions/cairn
 	$(CAIRN) completions fish | install -Dm644 /dev/stdin $(DIST)/share/fish/vendor_completions.d/cairn.fish
 	$(CAIRN) completions zsh | install -Dm644 /dev/stdin $(DIST)/share/zsh/site-functions/_cairn
-	cp -r $(wildcard packages digests trust signatures snapshots catalogue.toml *.tsv) $(DIST)/share/cairn
+	cp -r $(wildcard packages digests trust signatures snapshots catalogue.toml ported-*.txt *.tsv) $(DIST)/share/cairn
 	cp -r LICENSE README.md docs $(DIST)/share/doc/cairn
 	tar -C $(DIST) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 -czf $(DIST).tar.gz bin share
 	@echo "$(DIST).tar.gz: to install, tar -C /usr/local -xzf it"

@@ -7,7 +7,8 @@ unset CDPATH GZIP TAR_OPTIONS
 
 plain=$(cd "$(dirname "$0")" && pwd)
 engine=${ENGINE:-docker}
-export ARCHITECTURE=amd64
+ARCHITECTURE=${PLATFORM:-linux/amd64}
+export ARCHITECTURE="${ARCHITECTURE#linux/}"
 
 # Fields in our intermediate files are separated by ASCII's unit separator, so they can be empty or contain spaces.
 separator=$(printf '\037')

@@ -203,9 +203,12 @@ function resolve(name) {
 function parse_from(    flags, words, lines, count, i) {
     stage = "global"
     read_flags("platform", flags)
-    if ("platform" in flags && flags["platform"] != "linux/" ENVIRON["ARCHITECTURE"])
-        refuse("the platform " flags["platform"])
     count = split_words(arguments, words)
+    if ("platform" in flags && flags["platform"] != "linux/" ENVIRON["ARCHITECTURE"]) {
+        if (flags["platform"] != "linux/amd64")
+            refuse("the platform " flags["platform"])
+        print words[1] >> (WORK "/../amd64-inputs")
+    }
     stage = "stage-" (stage_count + 0)
     base[stage] = resolve(words[1])
     uses[stage, base[stage]] = 1

@@ -6,6 +6,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::json::Value;
 use cairn_core::layout;
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_fetch::image::{document, evidence};
 use cairn_trust::gate::{Accept, Gate};
@@ -14,6 +15,7 @@ use cairn_trust::publisher::Publisher;
 
 use crate::publishers::Publishers;
 use crate::settings::Settings;
+use crate::{images, verdicts};
 
 pub struct Catalogue {
     /// What the names of its images begin with.
@@ -35,8 +37,11 @@ impl Catalogue {
         hint: Option<Digest>,
     ) -> Result<Catalogue> {
         if let Some(gate) = from.gate(address, root)? {
-            let catalogue = Catalogue::of(address, gate);
-            return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue });
+            let catalogue = Catalogue::of(address, gate.into_platform(from.platform));
+            let listing =
+                from.places(address).iter().find_map(|place| document(from.store, place, "index.json").ok());
+            return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue }
+                .with_indexes(from, &listing.unwrap_or_default()));
         }
         let mut failure = Failure::failed(format!("cannot list the images of {address}"));
         for place in from.places(address) {
@@ -52,14 +57,41 @@ impl Catalogue {
                     return Ok(Catalogue {
                         address: address.to_owned(),
                         root: None,
-                        images: latest(&index),
+                        images: latest(&index, from.platform),
                         gate: None,
-                    });
+                    }
+                    .with_indexes(from, &index));
                 }
                 Err(why) => failure = failure.cause(format!("{place}: {why}")),
             }
         }
         Err(failure.hint("name a published directory with --from or CAIRN_IMAGES"))
+    }
+
+    /// Prefers the index under a tag, which serves every platform, if it holds the current image and only trusted others.
+    fn with_indexes(mut self, from: &Publishers<'_>, listing: &[u8]) -> Catalogue {
+        let index = |entry: &Value| -> Option<(Name, Digest)> {
+            let name = entry.get("annotations")?.get(layout::REFERENCE)?.as_str()?.strip_suffix(":latest")?;
+            entry
+                .get("platform")
+                .is_none()
+                .then_some((name.parse().ok()?, entry.get("digest")?.as_str()?.parse().ok()?))
+        };
+        for (name, pin) in entries(listing).iter().filter_map(index) {
+            let inside = images::index(from, &self.image_name(&name), pin).unwrap_or_default();
+            let is_trusted = |gate: &Gate| {
+                inside
+                    .iter()
+                    .all(|(platform, image)| gate.on(*platform).verdict_on(&name, *image).is_trusted())
+            };
+            if let Some((current, _)) = self.images.get_mut(&name)
+                && inside.get(&from.platform) == Some(current)
+                && self.gate.as_ref().is_none_or(is_trusted)
+            {
+                *current = pin;
+            }
+        }
+        self
     }
 
     /// What a package tree records, under the name that it signs.
@@ -134,8 +166,8 @@ impl Catalogue {
     }
 
     /// Why people have acted against an image, if they have.
-    pub fn rejection(&self, name: &Name, image: Digest) -> Option<String> {
-        let verdict = self.gate.as_ref()?.verdict_on(name, image);
+    pub fn rejection(&self, from: &Publishers<'_>, name: &Name, image: Digest) -> Option<String> {
+        let verdict = verdicts::pin(from, self.gate.as_ref()?, name, &self.image_name(name), image).verdict;
         verdict
             .status()
             .is_rejected()
@@ -204,19 +236,21 @@ impl Search<'_> {
 }
 
 /// The images that `index.json` tags as `latest`, each with its other tag.
-fn latest(index: &[u8]) -> BTreeMap<Name, (Digest, String)> {
-    fn tagged(entry: &Value) -> Option<(Name, &str, Digest)> {
-        let (name, tag) =
-            entry.get("annotations")?.get("org.opencontainers.image.ref.name")?.as_str()?.split_once(':')?;
-        Some((name.parse().ok()?, tag, entry.get("digest")?.as_str()?.parse().ok()?))
-    }
-    let index = Value::parse(index).unwrap_or(Value::Null);
-    let entries = index.get("manifests").and_then(Value::as_array).unwrap_or_default();
-    let (latest, versions): (Vec<_>, Vec<_>) =
-        entries.iter().filter_map(tagged).partition(|(_, tag, _)| *tag == "latest");
-    let versions: BTreeMap<Digest, &str> = versions.into_iter().map(|(_, tag, image)| (image, tag)).collect();
+fn latest(listing: &[u8], platform: Platform) -> BTreeMap<Name, (Digest, String)> {
+    let entries = entries(listing);
+    let ours = entries.iter().filter_map(layout::tagged).filter(|(_, _, stated, _)| *stated == platform);
+    let (latest, versions): (Vec<_>, Vec<_>) = ours.partition(|(_, tag, ..)| tag == "latest");
+    let versions: BTreeMap<Digest, String> =
+        versions.into_iter().map(|(_, tag, _, image)| (image, tag)).collect();
     latest
         .into_iter()
-        .map(|(name, tag, image)| (name, (image, layout::tag(versions.get(&image).unwrap_or(&tag)))))
+        .map(|(name, tag, _, image)| (name, (image, versions.get(&image).cloned().unwrap_or(tag))))
         .collect()
+}
+
+fn entries(listing: &[u8]) -> Vec<Value> {
+    Value::parse(listing)
+        .ok()
+        .and_then(|index| Some(index.get("manifests")?.as_array()?.to_vec()))
+        .unwrap_or_default()
 }

@@ -3,6 +3,7 @@
 //! Every document and layer is checked against the digest that names it before it is read. An image from another
 //! builder is converted to the canonical form, under the limits of a source archive.
 
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read, Seek};
 use std::path::Path;
@@ -13,7 +14,7 @@ use cairn_core::digest::{self, Digest};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
 use cairn_core::json::Value;
-use cairn_core::plan::PLATFORM;
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
 use cairn_fetch::image::registry::{PREFIX, Repository};
@@ -28,24 +29,50 @@ type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 /// The image that a pin stands for, from the store if it is there.
 pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
     let mut failure = Failure::failed(format!("cannot fetch {name}@{pin}"));
-    if let Some(image) = pinned::find(from.store, &pin) {
+    if let Some(image) = pinned::find(from.store, &pin, from.platform) {
         return Ok(image);
     } else if from.download == Download::Never {
         return Err(failure.cause("it is not in the store").hint("leave out --offline once"));
     }
     from.report.note(&format!("Fetching {name}"));
-    let repository = pins::repository(name);
-    let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());
-    places.retain(|place| !place.starts_with("https://docker.io"));
-    places.extend(registry(name));
-    for place in places {
-        match from_place(from, &place, pin).map(|()| pinned::find(from.store, &pin)) {
+    for place in places(from, name) {
+        match from_place(from, &place, pin).map(|()| pinned::find(from.store, &pin, from.platform)) {
             Ok(Some(image)) => return Ok(image),
             Ok(None) => failure = failure.cause(format!("{place}: the image is not valid")),
             Err(why) => failure = failure.cause(format!("{place}: {why}")),
         }
     }
     Err(failure.hint("set CAIRN_IMAGES to a place that has it; a registry needs skopeo"))
+}
+
+fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
+    if cairn_core::platform::cross_package(name).is_some() {
+        return from.mirrors.clone();
+    }
+    let repository = pins::repository(name);
+    let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());
+    places.retain(|place| !place.starts_with("https://docker.io"));
+    places.extend(registry(name));
+    places
+}
+
+/// The images in the index with this digest, if it is one that has a single image for each platform. It stays in the store.
+pub fn index(from: &Publishers<'_>, name: &str, pin: Digest) -> Option<BTreeMap<Platform, Digest>> {
+    let bytes = from.store.read_blob_small(&pin, MAX_DOCUMENT as u64).ok().or_else(|| {
+        let mut places = places(from, name).into_iter().filter(|_| from.download != Download::Never);
+        places.find_map(|place| document(from.store, &place, pin).ok())
+    })?;
+    let entries = cairn_core::layout::index_entries(&bytes)?;
+    from.store.put_blob(&bytes).ok()?;
+    Some(BTreeMap::from_iter(entries.clone())).filter(|images| images.len() == entries.len())
+}
+
+fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
+    let bytes = match Repository::at(place) {
+        Some(registry) => registry.manifest(&digest.to_string())?,
+        None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex()))?,
+    };
+    if Digest::of(&bytes) == digest { Ok(bytes) } else { Err(format!("what it sent is not {digest}").into()) }
 }
 
 /// The digest that a registry has under the tag in `name` now.
@@ -62,10 +89,7 @@ fn registry(name: &str) -> Option<String> {
 
 fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
     let (store, registry) = (from.store, Repository::at(place));
-    let (digest, manifest) = manifest(pin, |digest| match &registry {
-        Some(registry) => registry.manifest(&digest.to_string()),
-        None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex())),
-    })?;
+    let (digest, manifest) = manifest(from, place, pin)?;
     let parts = Parts::of(&Value::parse(&manifest)?)
         .ok_or("its manifest is not valid, or names over 4 GiB in a layer")?;
     match registry {
@@ -75,21 +99,15 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
         }
         None => {
             cairn_fetch::image::from(store, place, &digest, from.report)?;
-            Ok(pinned::record(store, &pin, &digest)?)
+            Ok(pinned::record(store, &pin, from.platform, &digest)?)
         }
     }
 }
 
 /// The manifest for this platform, below any indexes.
-fn manifest(
-    mut digest: Digest,
-    read: impl Fn(Digest) -> std::result::Result<Vec<u8>, String>,
-) -> Attempt<(Digest, Vec<u8>)> {
+fn manifest(from: &Publishers<'_>, place: &str, mut digest: Digest) -> Attempt<(Digest, Vec<u8>)> {
     for _ in 0..4 {
-        let bytes = read(digest)?;
-        if Digest::of(&bytes) != digest {
-            return Err(format!("what it sent is not {digest}").into());
-        }
+        let bytes = self::document(from.store, place, digest)?;
         let document = Value::parse(&bytes)?;
         let Some(entries) = document.get("manifests").and_then(Value::as_array) else {
             return Ok((digest, bytes));
@@ -97,17 +115,20 @@ fn manifest(
         if document.get("layers").is_some() {
             return Err("a document is both an index and a manifest".into());
         }
-        let ours = entries.iter().find(|entry| entry.get("platform").is_some_and(is_our_platform));
+        let ours = entries.iter().find(|entry| {
+            entry.get("platform").is_some_and(|stated| platform(stated) == Some(from.platform))
+        });
         let entry = ours.or_else(|| entries.iter().find(|entry| entry.get("platform").is_none()));
-        digest = entry.and_then(descriptor).ok_or(format!("its index has no image for {PLATFORM}"))?.digest;
+        digest =
+            entry.and_then(descriptor).ok_or(format!("its index has no image for {}", from.platform))?.digest;
     }
     Err("its indexes are nested too deeply".into())
 }
 
-fn is_our_platform(platform: &Value) -> bool {
+fn platform(platform: &Value) -> Option<Platform> {
     let [os, architecture, variant] = ["os", "architecture", "variant"]
         .map(|key| platform.get(key).and_then(Value::as_str).unwrap_or_default());
-    format!("{os}/{architecture}") == PLATFORM && matches!(variant, "" | "v1" | "v8")
+    format!("{os}/{architecture}/{variant}").trim_end_matches('/').parse().ok()
 }
 
 struct Parts {
@@ -168,9 +189,9 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
     }
     if layers == parts.layers && image::read(manifest, &document).is_ok() {
         store.put_blob(&document)?;
-        return Ok(pinned::record(store, &pin, &store.put_blob(manifest)?)?);
+        return Ok(pinned::record(store, &pin, from.platform, &store.put_blob(manifest)?)?);
     }
-    Ok(pinned::save(store, &pin, &config, &layers)?)
+    Ok(pinned::save(store, &pin, from.platform, &config, &layers)?)
 }
 
 /// A private copy, so that the bytes that were hashed are the bytes that are used.

@@ -1,7 +1,7 @@
 //! Applications: other people's Dockerfiles, built on images that they pin by digest.
 //!
 //! ```text
-//! Dockerfile, cairn.toml ──load──> a tree of one package ──publishers──> a verdict on each pin
+//! Dockerfile, cairn.toml ──load──> a tree of one package ──verdicts──> a verdict on each pin
 //!                                          ├──images, locks──> canonical images in the store
 //!                                          └──cairn-build──> the image ──output──> files
 //! ```
@@ -19,3 +19,4 @@ pub mod output;
 pub mod pin;
 pub mod publishers;
 pub mod settings;
+pub mod verdicts;

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use cairn_core::containerfile::{self, Kind, Recipe};
 use cairn_core::failure::{Failure, Result};
+use cairn_core::platform::{ARGUMENT, Platform};
 use cairn_core::tree::application::{self, GROUP, Selection};
 use cairn_core::tree::{Name, Package, StatCache, Tree};
 
@@ -14,6 +15,7 @@ use crate::settings::Settings;
 /// What the command line says. It overrides the settings.
 #[derive(Debug, Default)]
 pub struct Options {
+    pub platform: Platform,
     pub file: Option<PathBuf>,
     pub target: Option<String>,
     pub args: BTreeMap<String, String>,
@@ -55,12 +57,15 @@ pub fn tree(
     let mut recipe = containerfile::parse_application(&file.to_string_lossy(), &text)
         .map_err(|error| unreadable(&error))?;
     recipe.contexts = options.contexts;
-    let locks = locks::bind(dir, settings, &mut recipe)?;
+    let locks = locks::bind(dir, settings, options.platform, &mut recipe)?;
     let mut args = settings.args.clone();
     args.extend(options.args);
     // As in Docker, an argument that no line declares changes nothing.
     let declared = declared_args(&recipe);
-    args.retain(|name, _| declared.contains(name.as_str()));
+    args.retain(|name, _| declared.contains(name.as_str()) && name != ARGUMENT);
+    args.extend(
+        options.platform.unless_default().map(|platform| (ARGUMENT.to_owned(), platform.to_string())),
+    );
     let target = options.target.or_else(|| settings.target.clone());
     let selection = Selection { name, dir: dir.to_owned(), target, args, locks };
     Tree::of_application(selection, recipe, cache).map_err(|error| unreadable(&error))

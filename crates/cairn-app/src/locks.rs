@@ -18,7 +18,7 @@ use cairn_core::containerfile::Recipe;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::image::Config;
-use cairn_core::plan::PLATFORM;
+use cairn_core::platform::Platform;
 use cairn_core::tar::Kind;
 use cairn_core::tree::{Package, read_text};
 use cairn_core::{parallel, text};
@@ -49,7 +49,12 @@ fn candidates<'a>(settings: &'a Settings, name: &str) -> Vec<&'a str> {
 }
 
 /// Gives each such name in the recipe its pin. Returns the file behind each.
-pub(crate) fn bind(dir: &Path, settings: &Settings, recipe: &mut Recipe) -> Result<BTreeMap<String, String>> {
+pub(crate) fn bind(
+    dir: &Path,
+    settings: &Settings,
+    platform: Platform,
+    recipe: &mut Recipe,
+) -> Result<BTreeMap<String, String>> {
     let mut files = BTreeMap::new();
     for name in recipe.stages.iter().flat_map(|stage| stage.references()).map(|word| &word.text) {
         let candidates = candidates(settings, name);
@@ -61,17 +66,17 @@ pub(crate) fn bind(dir: &Path, settings: &Settings, recipe: &mut Recipe) -> Resu
             Failure::failed(format!("{name} needs {}", candidates.join(" or ")))
                 .hint(format!("for a file elsewhere, add {name} = \"PATH\" to [locks] in cairn.toml"))
         })?;
-        recipe.contexts.insert(name.clone(), format!("{name}@{}", read(dir, file)?.1));
+        recipe.contexts.insert(name.clone(), format!("{name}@{}", read(dir, file, platform)?.1));
         files.insert(name.clone(), (*file).to_owned());
     }
     Ok(files)
 }
 
 /// The text of a lock file, and its pin.
-fn read(dir: &Path, file: &str) -> Result<(String, Digest)> {
+fn read(dir: &Path, file: &str, platform: Platform) -> Result<(String, Digest)> {
     let text = read_text(dir, file).map_err(doing(format!("read {file}")))?.unwrap_or_default();
     let mut key = Key::new("lock file 1");
-    key.text(PLATFORM).text(file).text(&text);
+    key.platform(platform).text(file).text(&text);
     Ok((text, key.finish()))
 }
 
@@ -80,9 +85,10 @@ pub fn fetch(context: &Context<'_>, package: &Package, name: &str, offline: bool
     let Some(file) = package.application.as_ref().and_then(|application| application.locks.get(name)) else {
         return Ok(());
     };
-    let (text, pin) = read(&package.dir, file)?;
+    let platform = package.platform();
+    let (text, pin) = read(&package.dir, file, platform)?;
     let failure = Failure::failed(format!("cannot fetch the dependencies in {file}"));
-    if pinned::find(context.store, &pin).is_some() {
+    if pinned::find(context.store, &pin, platform).is_some() {
         return Ok(());
     } else if offline {
         return Err(failure.cause("they are not in the store").hint("leave out --offline once"));
@@ -95,7 +101,13 @@ pub fn fetch(context: &Context<'_>, package: &Package, name: &str, offline: bool
             _ if file.ends_with(".txt") => python::add_requirements(context, &text, &mut layer)?,
             _ => python::add(context, &text, &mut layer)?,
         }
-        Ok(pinned::save(context.store, &pin, &Config::scratch("amd64"), &[layer.finish_layer()?])?)
+        Ok(pinned::save(
+            context.store,
+            &pin,
+            platform,
+            &Config::scratch(platform.architecture()),
+            &[layer.finish_layer()?],
+        )?)
     };
     make().map_err(|why| {
         failure.cause(why).hint("or let the RUN line download them: cairn build --allow-network")

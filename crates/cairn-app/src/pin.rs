@@ -74,8 +74,10 @@ impl<'a> Pinner<'a> {
         {
             let package = pins::package(&path)
                 .ok_or_else(|| Failure::failed(format!("{path} is not a package name")))?;
-            if let Some(why) =
-                image.digest.and_then(|old| catalogue.rejection(&package, old)).filter(|_| self.check)
+            if let Some(why) = image
+                .digest
+                .and_then(|old| catalogue.rejection(self.from, &package, old))
+                .filter(|_| self.check)
             {
                 return Err(Failure::new(Kind::Untrusted, why).hint("cairn pin"));
             }

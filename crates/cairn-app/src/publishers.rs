@@ -1,21 +1,16 @@
-//! Getting each publisher's verdict on the images that a project pins.
+//! Where publishers' images and signatures come from.
 
-use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::platform::Platform;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
-use cairn_core::tree::{Name, Package};
 use cairn_fetch::image::evidence;
 use cairn_trust::gate::Gate;
-use cairn_trust::pins::{self, Pin};
 use cairn_trust::publisher::Publisher;
 use cairn_trust::reference::url;
-use cairn_trust::verdict::Status;
-
-use crate::settings::Settings;
 
 /// When signatures are downloaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -34,39 +29,11 @@ pub struct Publishers<'a> {
     pub mirrors: Vec<String>,
     pub download: Download,
     pub now: i64,
+    pub platform: Platform,
     pub report: &'a dyn Report,
 }
 
 impl Publishers<'_> {
-    /// Judges every pin of these packages that is under the name of a recorded publisher.
-    pub fn judge<'p>(
-        &self,
-        settings: &Settings,
-        packages: impl Iterator<Item = &'p Package>,
-    ) -> Result<BTreeMap<Name, Vec<Pin>>> {
-        let (mut gates, mut judged) = (BTreeMap::new(), BTreeMap::<Name, Vec<Pin>>::new());
-        for package in packages {
-            for (name, digest) in package.pins() {
-                let Some((address, path)) = settings.publisher_of(name) else { continue };
-                if !gates.contains_key(address) {
-                    gates.insert(address, self.gate(address, settings.publishers[address])?);
-                }
-                judged.entry(package.name.clone()).or_default().push(
-                    match (&gates[address], pins::package(&path)) {
-                        (None, _) => Pin::unsigned(name, digest),
-                        (Some(_), None) => {
-                            Pin::refused(name, digest, "its publisher has no package of that name")
-                        }
-                        (Some(gate), Some(of)) => {
-                            Pin { name: name.to_owned(), digest, verdict: gate.verdict_on(&of, digest) }
-                        }
-                    },
-                );
-            }
-        }
-        Ok(judged)
-    }
-
     /// `None` for a publisher without signers. One whose root is remembered never counts as such.
     pub fn gate(&self, address: &str, root: Option<Digest>) -> Result<Option<Gate>> {
         let publisher = Publisher::new(&self.state, address);
@@ -112,18 +79,4 @@ impl Publishers<'_> {
         }
         places
     }
-}
-
-/// Fails unless a build may use the pin, and warns unless it is trusted.
-pub fn admit(pin: &Pin, settings: &Settings, report: &dyn Report) -> Result<()> {
-    let status = pin.verdict.status();
-    if status > Status::Unvouched || status == Status::Unvouched && !settings.unvouched.contains(&pin.digest)
-    {
-        let failure = Failure::new(Kind::Untrusted, format!("{pin} is {}", status.name()));
-        return Err(failure.cause(pin.verdict.summary()).hint("cairn pin    # moves to the current images"));
-    }
-    if status != Status::Trusted {
-        report.warn(&format!("{pin}: {}", pin.verdict.summary()));
-    }
-    Ok(())
 }

@@ -108,10 +108,14 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
     check(order.package, order.plan)?;
     let (below, steps) = wanted(order)?;
     let tmp = order.store.tmp_dir()?;
-    let script = foreign::Script::new(tmp.path())?;
+    let script = foreign::Script::new(tmp.path(), order.package.platform())?;
     copy_package(order.package, &script.package())?;
     for image in order.package.needs.images.keys() {
-        let ImageRef::Package(name) = image else { return Err(DriverError::NoImage(image.clone())) };
+        let name = &match image {
+            ImageRef::Package(name) => name.clone(),
+            ImageRef::Digest { name, .. } => cairn_core::platform::cross_package(name)
+                .ok_or_else(|| DriverError::NoImage(image.clone()))?,
+        };
         // What only a stage needs that nobody needs is not there.
         let Some((digest, image)) = (order.image)(image) else { continue };
         let archive = File::create(script.add_dependency(name, &image.config)?)?;
@@ -144,13 +148,14 @@ pub fn refuses(package: &Package, plan: &Plan, store: &Store) -> Result<Option<S
         return Ok(Some(unsupported.to_string()));
     }
     let tmp = store.tmp_dir()?;
-    let script = foreign::Script::new(tmp.path())?;
+    let script = foreign::Script::new(tmp.path(), package.platform())?;
     Ok(script.translate(&without_modes(&package.recipe.text, plan))?)
 }
 
 fn out_of_scope(package: &Package) -> Option<String> {
     let reason = "cairn does not drive other engines for applications or pinned images; docs/applications.md has the Docker command";
-    (package.application.is_some() || package.pins().next().is_some()).then(|| reason.to_owned())
+    (package.application.is_some() || package.pins().count() > package.cross_inputs().count())
+        .then(|| reason.to_owned())
 }
 
 /// What the engines do in different ways, so that nobody could compare the result.

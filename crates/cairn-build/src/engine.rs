@@ -20,6 +20,7 @@ mod attempt;
 mod build;
 mod context;
 mod copies;
+mod emulation;
 mod finished;
 pub mod last_build;
 pub mod logs;
@@ -92,6 +93,8 @@ pub struct Options {
     pub network: bool,
     /// Variables such as `HTTPS_PROXY` for those lines.
     pub proxies: Vec<(String, String)>,
+    /// The layers of the image of [`crate::emulator::TWINS`], if emulated steps are to use it.
+    pub twins: Vec<Digest>,
 }
 
 impl Default for Options {
@@ -107,6 +110,7 @@ impl Default for Options {
             exact_modes: false,
             network: false,
             proxies: Vec::new(),
+            twins: Vec::new(),
         }
     }
 }
@@ -240,15 +244,15 @@ impl Engine {
     /// How many seconds `what`, a package (`core/zlib`) or one of its stages
     /// (`core/zlib:build`), took here from nothing.
     pub fn estimate(&self, what: &str) -> Option<f64> {
-        let bytes = self.store.get_step(&estimate_key(what)).ok()??;
+        let bytes = self.store.get_step(&self.estimate_key(what)).ok()??;
         std::str::from_utf8(&bytes).ok()?.parse().ok()
     }
-}
 
-fn estimate_key(what: &str) -> Digest {
-    let mut key = crate::steps::Key::new("estimate");
-    key.text(what);
-    key.finish()
+    fn estimate_key(&self, what: &str) -> Digest {
+        let mut key = crate::steps::Key::new("estimate");
+        key.text(what).platform(self.tree.platform);
+        key.finish()
+    }
 }
 
 /// Whether another process holds the exclusive lock `name` right now.

@@ -9,6 +9,7 @@ use cairn_core::digest::Digest;
 use cairn_core::digests;
 use cairn_core::failure::{self, Failure};
 use cairn_core::plan::ImageRef;
+use cairn_core::platform::Platform;
 use cairn_core::store;
 use cairn_core::tree::Name;
 use cairn_sandbox::{Refusal, Status};
@@ -19,6 +20,8 @@ use crate::{chain, copy, layer, times, users};
 /// A build that did not come to its end.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
+    #[error("{package}: its base image {image} is for {architecture}, and the build for {platform}")]
+    Platform { package: Name, image: String, architecture: String, platform: Platform },
     /// A recipe that cannot be planned; shows file, line and column.
     #[error("{0}")]
     Recipe(Box<containerfile::Error>),
@@ -192,6 +195,8 @@ pub struct Difference {
     pub stopped: Vec<Name>,
     /// Even the Containerfile is executable: the disk keeps no permissions, and they get into images.
     pub no_modes: bool,
+    /// Which platform it was built for.
+    pub platform: Platform,
 }
 
 fn differences(all: &[Difference]) -> String {
@@ -199,7 +204,8 @@ fn differences(all: &[Difference]) -> String {
         let Difference { name, expected, got, stopped, .. } = difference;
         let group = name.group();
         let mut text = format!(
-            "{name}: the image differs from digests/{group}.txt\n  expected {expected}\n  got      {got}"
+            "{name}: the image differs from {}/{group}.txt\n  expected {expected}\n  got      {got}",
+            difference.platform.digests()
         );
         if !stopped.is_empty() {
             text += &format!("\n  not built because of it: {} packages above it", stopped.len());

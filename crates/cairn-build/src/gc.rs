@@ -6,12 +6,13 @@ use crate::progress::Silent;
 use crate::{Engine, Options};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
+use cairn_core::platform::Platform;
 use cairn_core::report::Report;
 use cairn_core::store::{Freed, Kept, Store};
 use cairn_core::text::visible;
 use cairn_core::tree::application;
 use cairn_core::tree::{Name, StatCache, Tree};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
@@ -37,7 +38,9 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Rep
     let mut kept = Kept::default();
     report.note("Looking for what the package trees need");
     let mut all_known = keep(&engine, &mut kept, report)?;
+    let platform = engine.tree.platform;
     drop(engine);
+    all_known &= keep_other_platforms(own, platform, &store, &mut kept, report)?;
     let mut trees = BTreeSet::from([own.to_owned()]);
     for root in store.users().into_iter().chain(StatCache::trees(&memory)) {
         if !trees.insert(root.clone()) {
@@ -53,7 +56,8 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Rep
             }
         }
         if root.join("packages").is_dir() {
-            match other(&root, &store).and_then(|engine| keep(&engine, &mut kept, report)) {
+            all_known &= keep_other_platforms(&root, Platform::Amd64, &store, &mut kept, report)?;
+            match other(&root, Platform::Amd64, &store).and_then(|engine| keep(&engine, &mut kept, report)) {
                 Ok(readable) => {
                     all_known &= readable;
                     continue;
@@ -90,14 +94,38 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Rep
     store.collect_reporting(&kept, policy.dry_run, report).map_err(doing("remove what is not needed"))
 }
 
+/// The same as [`keep`] for the platforms besides `done` that the tree records, or that this store has built for.
+fn keep_other_platforms(
+    root: &Path,
+    done: Platform,
+    store: &Arc<Store>,
+    kept: &mut Kept,
+    report: &dyn Report,
+) -> Result<bool> {
+    let is_used = |platform: &Platform| {
+        *platform == Platform::NATIVE
+            || root.join(platform.digests()).exists()
+            || store.has_tree(&crate::emulator::tree())
+    };
+    let mut all_known = true;
+    for platform in Platform::ALL.into_iter().filter(|platform| *platform != done).filter(is_used) {
+        all_known &= match other(root, platform, store) {
+            Ok(engine) => keep(&engine, kept, report)?,
+            Err(failure) => {
+                report.note(&format!("Keeping all work for {platform}: {}", failure.line()));
+                keep_unreadable(store, &[], kept).map(|()| false)?
+            }
+        };
+    }
+    Ok(all_known)
+}
+
 /// An engine that knows what another tree needs.
-fn other(root: &Path, store: &Arc<Store>) -> Result<Engine> {
+fn other(root: &Path, platform: Platform, store: &Arc<Store>) -> Result<Engine> {
     let cache = StatCache::read(&store.home().join("stat"), SystemTime::now());
-    let tree = Tree::load_with(&root.join("packages"), BTreeMap::new(), &cache)
-        .map_err(doing("read the package tree"))?
-        .with_tests();
+    let tree = Tree::load_for(root, platform, &cache)?.with_tests();
     let mut engine = Engine::new(store.clone(), Arc::new(tree), Options::default());
-    engine.load_digests(&root.join("digests")).map_err(|error| Failure::from(&error))?;
+    engine.load_digests(&root.join(platform.digests())).map_err(|error| Failure::from(&error))?;
     Ok(engine)
 }
 
@@ -105,7 +133,7 @@ fn other(root: &Path, store: &Arc<Store>) -> Result<Engine> {
 fn keep(engine: &Engine, kept: &mut Kept, report: &dyn Report) -> Result<bool> {
     kept.roots.extend(engine.roots().map_err(|error| Failure::from(&error))?);
     let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
-    kept.logs.extend(names.map(Name::flat));
+    kept.logs.extend(names.map(|name| engine.tree.platform.variant_of(name).flat()));
     let readable = graph::sound(&engine.tree);
     let stuck =
         engine.tree.packages.keys().filter(|name| !name.is_test() && readable.binary_search(name).is_err());

@@ -41,6 +41,7 @@ pub mod pinned;
 pub mod progress;
 pub mod sources;
 
+pub mod emulator;
 pub mod engine;
 
 pub mod contents;

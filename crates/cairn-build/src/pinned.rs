@@ -6,32 +6,39 @@
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Config, Image, Layer};
 use cairn_core::layout;
+use cairn_core::platform::Platform;
 use cairn_core::store::{Error, Store};
 
 use crate::steps::Key;
 
-/// The key of that record.
-pub fn key(pin: &Digest) -> Digest {
+/// The key of that record. An index stands for another image on each platform.
+pub fn key(pin: &Digest, platform: Platform) -> Digest {
     let mut key = Key::new("pinned image 1");
-    key.bytes(pin.as_bytes());
+    key.bytes(pin.as_bytes()).platform(platform);
     key.finish()
 }
 
 /// The image that a pin stands for, if the store has all of it.
-pub fn find(store: &Store, pin: &Digest) -> Option<Image> {
-    let recorded = || String::from_utf8(store.get_step(&key(pin)).ok()??).ok()?.parse().ok();
+pub fn find(store: &Store, pin: &Digest, platform: Platform) -> Option<Image> {
+    let recorded = || String::from_utf8(store.get_step(&key(pin, platform)).ok()??).ok()?.parse().ok();
     let image = layout::image(store, &recorded().unwrap_or(*pin)).ok()?;
     image.layers.iter().all(|layer| store.has_blob(&layer.digest)).then_some(image)
 }
 
 /// Records that a pin stands for the image with this manifest.
-pub fn record(store: &Store, pin: &Digest, manifest: &Digest) -> Result<(), Error> {
-    store.put_step(&key(pin), manifest.to_string().as_bytes())
+pub fn record(store: &Store, pin: &Digest, platform: Platform, manifest: &Digest) -> Result<(), Error> {
+    store.put_step(&key(pin, platform), manifest.to_string().as_bytes())
 }
 
 /// Stores the image that a pin stands for. Its layers are in the store already.
-pub fn save(store: &Store, pin: &Digest, config: &Config, layers: &[Layer]) -> Result<(), Error> {
+pub fn save(
+    store: &Store,
+    pin: &Digest,
+    platform: Platform,
+    config: &Config,
+    layers: &[Layer],
+) -> Result<(), Error> {
     let assembled = image::assemble(config, layers);
     store.put_blob(&assembled.config_bytes)?;
-    record(store, pin, &store.put_blob(&assembled.manifest_bytes)?)
+    record(store, pin, platform, &store.put_blob(&assembled.manifest_bytes)?)
 }

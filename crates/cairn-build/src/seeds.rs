@@ -5,9 +5,11 @@
 //! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
 //! tree or in a source archive with a stated hash.
 
+use crate::emulator;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::graph;
+use cairn_core::platform::cross_package;
 use cairn_core::text::{count, is_text, visible, without_mark};
 use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
 use std::collections::BTreeMap;
@@ -21,6 +23,8 @@ const INSTALLED: &str = "installed";
 
 /// How it begins if the file is a starting compiler, which compiles a compiler and is then thrown away.
 const COMPILER: &str = "compiler";
+
+const EMULATOR: &str = "the emulator";
 
 /// One opaque thing.
 pub struct Opaque {
@@ -72,6 +76,24 @@ pub struct Below {
 }
 
 impl Below {
+    /// For an arm64 image: adds what lies below its amd64 inputs, and the emulator.
+    pub fn add_cross(&mut self, tree: &Tree, amd64: &Tree) -> Result<()> {
+        let inputs: Vec<_> =
+            self.definitions.keys().flat_map(|name| tree.packages[name].cross_inputs()).collect();
+        for (name, _) in inputs {
+            self.add(below(amd64, &name)?);
+        }
+        let what = format!("Debian's {}, which runs every step unless an ARM machine builds", emulator::NAME);
+        self.found.push(Opaque {
+            place: EMULATOR.to_owned(),
+            bytes: None,
+            digest: Some(emulator::checksum()),
+            what,
+            compiler: false,
+        });
+        Ok(())
+    }
+
     /// Adds what lies below one of its pins.
     pub fn add(&mut self, mut other: Below) {
         other.found.retain(|new| self.found.iter().all(|known| known.place != new.place));
@@ -105,7 +127,9 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
             found.push(Opaque { place, bytes, digest, what: String::new(), compiler: false });
         }
     }
-    for (name, digest) in package.pins().filter(|(name, _)| !package.is_lock(name)) {
+    for (name, digest) in
+        package.pins().filter(|(name, _)| !package.is_lock(name) && cross_package(name).is_none())
+    {
         let what = "opaque: an image from outside the tree".to_owned();
         found.push(Opaque {
             place: name.to_owned(),
@@ -125,7 +149,7 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
 fn installed(package: &Package) -> Result<Vec<Opaque>> {
     // It may be a link to the list of another package.
     let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
-    let text = tree::read_text(packages, &format!("{}/{OPAQUE}", package.name))
+    let text = tree::read_text(packages, &package.path_of(OPAQUE)["packages/".len()..])
         .map_err(doing(format!("read {OPAQUE} of {}", package.name)))?;
     let text = text.unwrap_or_default();
     let line = |line: &str| {
@@ -151,6 +175,11 @@ fn installed(package: &Package) -> Result<Vec<Opaque>> {
 
 /// The answer in short.
 pub fn sum(found: &[Opaque]) -> String {
+    if let Some((last, rest)) = found.split_last()
+        && last.place == EMULATOR
+    {
+        return format!("{} On x86, the build also trusts the emulator.", sum(rest));
+    }
     let seeds = found.iter().filter(|opaque| opaque.is_seed()).count();
     let compilers = found.iter().filter(|opaque| opaque.compiler).count();
     let others = found.len() - seeds - compilers;

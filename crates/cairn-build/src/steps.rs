@@ -14,12 +14,18 @@
 //! machine went down before they were on the disk: so nothing is synced here.
 
 use cairn_core::digest::{Digest, Hasher};
+use cairn_core::platform::Platform;
 
 /// Builds a key. Fields are written with their length, so no two different lists of
 /// fields give the same bytes.
 pub struct Key(Hasher);
 
 impl Key {
+    /// Adds nothing for amd64, whose keys are older than platforms.
+    pub fn platform(&mut self, platform: Platform) -> &mut Self {
+        if platform == Platform::Amd64 { self } else { self.text(platform.as_str()) }
+    }
+
     /// A key of this kind; kinds never collide.
     pub fn new(kind: &str) -> Self {
         let mut key = Self(Hasher::new());

@@ -111,6 +111,11 @@ impl Digests {
         self.entries.get(name)
     }
 
+    /// Every package with its image.
+    pub fn images(&self) -> impl Iterator<Item = (&Name, Digest)> {
+        self.entries.iter().map(|(name, entry)| (name, entry.image))
+    }
+
     /// Records `entry`; nothing is written before [`Digests::save`].
     pub fn set(&mut self, name: Name, entry: Entry) {
         self.entries.insert(name, entry);

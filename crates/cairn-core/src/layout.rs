@@ -15,8 +15,10 @@
 
 mod gzip;
 mod import;
+mod tags;
 
 pub use import::import;
+pub use tags::{PLATFORM_REFERENCE, REFERENCE, index_entries, tagged};
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -18,6 +18,7 @@ pub mod name;
 pub mod parallel;
 mod path;
 pub mod plan;
+pub mod platform;
 pub mod report;
 pub mod store;
 pub mod tar;

@@ -31,9 +31,6 @@ pub use eval::{Needs, Source, expand_global, needs, plan};
 pub use registry::{Entry, Registry};
 pub use stages::parse_image;
 
-/// The only platform there is, as stock engines call it.
-pub const PLATFORM: &str = "linux/amd64";
-
 /// The argument that stands for whatever Debian mirror a machine uses.
 pub const DEBIAN_MIRROR: &str = "DEBIAN_MIRROR";
 

@@ -23,6 +23,7 @@ pub mod application;
 mod cache;
 mod configs;
 mod load;
+mod ports;
 mod reach;
 mod read;
 mod recipe;
@@ -35,11 +36,13 @@ use std::sync::Arc;
 
 use crate::digest::Digest;
 use crate::plan::{ImageRef, Needs};
+use crate::platform::Platform;
 
 pub use crate::name::{BadName, Name};
 pub use cache::StatCache;
 pub use configs::Configs;
 pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
+pub use ports::PORTED;
 pub use reach::Reach;
 pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;
@@ -48,6 +51,9 @@ pub use summary::summary;
 /// All packages.
 #[derive(Debug, Default)]
 pub struct Tree {
+    pub platform: Platform,
+    /// Packages that exist only for another platform.
+    pub unported: Vec<Name>,
     /// Those that can be planned.
     pub packages: BTreeMap<Name, Package>,
     /// Those that cannot, and why.
@@ -110,6 +116,15 @@ pub enum FileKind {
 }
 
 impl Package {
+    pub fn platform(&self) -> Platform {
+        Platform::of(&self.args)
+    }
+
+    /// The amd64 images of this tree that it uses on another platform.
+    pub fn cross_inputs(&self) -> impl Iterator<Item = (Name, Digest)> {
+        self.pins().filter_map(|(name, image)| Some((crate::platform::cross_package(name)?, image)))
+    }
+
     /// Whether a pin with this name stands for one of its lock files, and not for an image.
     pub fn is_lock(&self, name: &str) -> bool {
         self.application.as_ref().is_some_and(|application| application.locks.contains_key(name))
@@ -117,12 +132,21 @@ impl Package {
 
     /// One of its files, as a path from the top of the repository.
     pub fn path_of(&self, file: &str) -> String {
-        if self.application.is_some() { file.to_owned() } else { format!("packages/{}/{file}", self.name) }
+        let variant = self.platform().variant_of(&self.name);
+        match &self.application {
+            Some(_) => file.to_owned(),
+            None if self.dir.ends_with(variant.as_str()) => format!("packages/{variant}/{file}"),
+            None => format!("packages/{}/{file}", self.name),
+        }
     }
 
     /// The name under which its logs are kept. Applications in different directories may share a name.
     pub fn log_name(&self) -> Name {
-        if self.application.is_some() { application::log_name(&self.dir) } else { self.name.clone() }
+        if self.application.is_some() {
+            application::log_name(&self.dir)
+        } else {
+            self.platform().variant_of(&self.name)
+        }
     }
 
     /// The packages of the tree it is built from, sorted.

@@ -103,6 +103,7 @@ pub struct Entry {
 /// A row of a package's history.
 #[derive(Debug)]
 pub struct Version {
+    pub platform: String,
     pub image: Digest,
     pub version: String,
     pub tags: Vec<String>,

@@ -5,6 +5,8 @@ use crate::folder::Folder;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::layout;
+use cairn_core::layout::tagged;
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -15,7 +17,26 @@ pub struct Holdings {
     /// Its paths below `v2/`: one for each `--repository` that it was published with.
     pub paths: BTreeSet<String>,
     pub images: BTreeSet<Digest>,
-    pub tags: BTreeMap<String, Digest>,
+    pub tags: BTreeMap<String, BTreeMap<Platform, Digest>>,
+}
+
+impl Holdings {
+    pub fn set(&mut self, tag: String, platform: Platform, image: Digest) {
+        self.tags.entry(tag).or_default().insert(platform, image);
+    }
+
+    /// The image that the package's page is about: amd64's, if there is one.
+    pub fn latest(&self) -> Option<Digest> {
+        self.tags.get("latest")?.values().next().copied()
+    }
+
+    pub fn tags_of(&self, image: Digest) -> Vec<String> {
+        self.tags
+            .iter()
+            .filter(|(_, images)| images.values().any(|one| *one == image))
+            .map(|(tag, _)| tag.clone())
+            .collect()
+    }
 }
 
 pub type Inventory = BTreeMap<Name, Holdings>;
@@ -24,12 +45,14 @@ pub type Inventory = BTreeMap<Name, Holdings>;
 pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventory {
     let mut inventory = Inventory::new();
     let index = folder.json("index.json").unwrap_or(Value::Null);
-    for (name, tag, image) in
+    let mut platforms = BTreeMap::new();
+    for (name, tag, platform, image) in
         index.get("manifests").and_then(Value::as_array).unwrap_or_default().iter().filter_map(tagged)
     {
         let holdings = inventory.entry(name).or_default();
         holdings.images.insert(image);
-        holdings.tags.insert(tag, image);
+        holdings.set(tag, platform, image);
+        platforms.insert(image, platform);
     }
     let mut tags = Vec::new();
     for file in files {
@@ -43,9 +66,22 @@ pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventor
             let (image, holdings) = (Digest::of(&bytes), inventory.entry(name.clone()).or_default());
             holdings.paths.insert(path.to_owned());
             if layout::tag(reference) == reference {
-                tags.push((path == format!("{prefix}{name}"), name, reference, image));
+                let single = || {
+                    vec![(
+                        platforms
+                            .get(&image)
+                            .copied()
+                            .or_else(|| platform_of(folder, &bytes))
+                            .unwrap_or_default(),
+                        image,
+                    )]
+                };
+                for entry in layout::index_entries(&bytes).unwrap_or_else(single) {
+                    tags.push((path == format!("{prefix}{name}"), name.clone(), reference, entry));
+                }
             } else if reference == image.to_string()
-                && Value::parse(&bytes).is_ok_and(|manifest| manifest.get("subject").is_none())
+                && Value::parse(&bytes)
+                    .is_ok_and(|manifest| manifest.get("subject").or(manifest.get("manifests")).is_none())
             {
                 holdings.images.insert(image);
             }
@@ -53,20 +89,18 @@ pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventor
     }
     // `TAG.manifest` is written first and read last, so it decides after an interrupted run.
     tags.sort_by_key(|(is_ours, ..)| *is_ours);
-    for (_, name, tag, image) in tags {
+    for (_, name, tag, (platform, image)) in tags {
         let holdings = inventory.entry(name).or_default();
         if holdings.images.contains(&image) {
-            holdings.tags.insert(tag.to_owned(), image);
+            holdings.set(tag.to_owned(), platform, image);
         }
     }
     inventory
 }
 
-/// An entry of `index.json`.
-fn tagged(entry: &Value) -> Option<(Name, String, Digest)> {
-    let reference = entry.get("annotations")?.get("org.opencontainers.image.ref.name")?.as_str()?;
-    let (name, tag) = reference.split_once(':')?;
-    Some((name.parse().ok()?, layout::tag(tag), entry.get("digest")?.as_str()?.parse().ok()?))
+fn platform_of(folder: &Folder, manifest: &[u8]) -> Option<Platform> {
+    let config = cairn_core::image::config_of(manifest).ok()?;
+    folder.json(&format!("blobs/sha256/{}", config.hex()))?.get("architecture")?.as_str()?.parse().ok()
 }
 
 /// The package, PATH and LAST of `{top}PATH{kind}/LAST`.

@@ -20,9 +20,8 @@ use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
+use cairn_trust::collect;
 use cairn_trust::gate::Gate;
-use cairn_trust::subject::PLATFORM;
-use cairn_trust::{collect, history};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -74,7 +73,7 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     let prepare = |judge| {
         evidence::Update::prepare(
             &folder,
-            collect::bundle(request.gate, request.tree)?,
+            collect::bundle(request.gate)?,
             judge,
             &state.place(),
             request.report,
@@ -136,7 +135,9 @@ impl Run<'_> {
         for (name, one) in &outgoing {
             let holdings = inventory.entry((*name).clone()).or_default();
             holdings.images.insert(one.permit.image());
-            holdings.tags.extend(one.tags().into_iter().map(|tag| (tag, one.permit.image())));
+            one.tags()
+                .into_iter()
+                .for_each(|tag| holdings.set(tag, request.gate.platform(), one.permit.image()));
         }
         let total = inventory.len();
         for (done, (name, holdings)) in inventory.iter_mut().enumerate() {
@@ -155,7 +156,7 @@ impl Run<'_> {
         let mut trusted =
             request.gate.recorded().iter().filter(|(name, _)| request.gate.verdict(name).is_trusted());
         self.summary.is_complete = trusted.all(|(name, image)| {
-            inventory.get(name).is_some_and(|held| held.tags.get("latest") == Some(image))
+            inventory.get(name).is_some_and(|held| held.tags_of(*image).iter().any(|tag| tag == "latest"))
         });
         advisories::write(folder, &self.site.repository, day, &self.scanned)?;
         self.site.has_vex = folder.path("vex.json").exists();
@@ -167,7 +168,7 @@ impl Run<'_> {
 
     fn votes(&self, name: &Name, holdings: &Holdings, image: &Digest) -> Result<(), Error> {
         let gate = self.request.gate;
-        let verdict = gate.verdict_on(name, *image);
+        let verdict = gate.verdict_anywhere(name, *image);
         // Between two snapshots nothing is trusted. That alone must not lock clients out.
         if gate.judge().is_ok_and(|judge| judge.snapshot().is_err()) && !verdict.status().is_rejected() {
             return Ok(());
@@ -184,13 +185,20 @@ impl Run<'_> {
 
     fn package(&mut self, name: &Name, holdings: &Holdings, new: Option<&Outgoing<'_>>) -> Result<(), Error> {
         let thorough = self.request.check_all || new.is_some();
+        let mut whole = BTreeMap::new();
         for image in &holdings.images {
             let new = new.filter(|new| new.permit.image() == *image);
             match self.blobs.image(image, thorough) {
                 Err(error @ (Error::Lost(_) | Error::Image(_))) if new.is_none() => {
                     self.summary.damaged.push(format!("{name}@{image}: {error}"));
                 }
-                stored => self.image(name, holdings, &stored?, new)?,
+                stored => self.image(name, holdings, whole.entry(*image).or_insert(stored?), new)?,
+            }
+        }
+        for (tag, images) in &holdings.tags {
+            // A tag with a damaged image stays as it is.
+            if let Some(images) = images.values().map(|image| whole.get(image)).collect::<Option<Vec<_>>>() {
+                self.index.extend(registry::tag(self.folder, name, &holdings.paths, tag, &images)?);
             }
         }
         let versions = std::mem::take(&mut self.versions);
@@ -212,11 +220,11 @@ impl Run<'_> {
         new: Option<&Outgoing<'_>>,
     ) -> Result<(), Error> {
         let (folder, image) = (self.folder, stored.image.manifest);
-        let is_latest = holdings.tags.get("latest") == Some(&image);
+        let is_latest = holdings.latest() == Some(image);
         holdings.paths.iter().try_for_each(|path| registry::attach(folder, path, stored))?;
         folder.sync()?;
         let metadata = self.metadata(name, stored, new, is_latest)?;
-        let verdict = self.request.gate.verdict_on(name, image);
+        let verdict = self.request.gate.verdict_anywhere(name, image);
         let document = metadata.json(name, stored, &verdict);
         folder.put(&metadata::path(name, &image), document.as_bytes())?;
         self.votes(name, holdings, &image)?;
@@ -234,19 +242,12 @@ impl Run<'_> {
             }
         }
         folder.sync()?;
-        for (tag, _) in holdings.tags.iter().filter(|(_, tagged)| **tagged == image) {
-            holdings.paths.iter().try_for_each(|path| registry::tag(folder, path, tag, stored))?;
-            self.index.push(registry::index_entry(name, tag, stored));
-        }
+
         self.versions.push(Version {
             image,
             version: metadata::label(stored, "version"),
-            tags: holdings
-                .tags
-                .iter()
-                .filter(|(_, tagged)| **tagged == image)
-                .map(|(tag, _)| tag.clone())
-                .collect(),
+            tags: holdings.tags_of(image),
+            platform: format!("{}/{}", stored.image.config.os, stored.image.config.architecture),
             released: self.released(name, image),
             verdict: verdict.clone(),
         });
@@ -265,7 +266,7 @@ impl Run<'_> {
         let mut snapshots = self.request.gate.judge().ok()?.history().ok()?.snapshots();
         snapshots
             .find(|snapshot| {
-                history::listed(snapshot, name, PLATFORM).is_some_and(|entry| entry.image == image)
+                snapshot.entries.iter().any(|entry| entry.image == image && entry.name == name.as_str())
             })
             .map(|snapshot| snapshot.created)
     }

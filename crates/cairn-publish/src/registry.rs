@@ -3,12 +3,16 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::digest::Digest;
+use cairn_core::image::Image;
 use cairn_core::image::{CREATED, INDEX_TYPE, MANIFEST_TYPE};
 use cairn_core::json::Value;
+use cairn_core::layout::{PLATFORM_REFERENCE, REFERENCE};
 use cairn_core::tree::Name;
+use std::collections::BTreeSet;
 
 use crate::blobs::Stored;
 use crate::folder::{Error, Folder, blob_path};
+use crate::platforms;
 
 /// Makes the blobs of an image those of a repository, with their compressed copies.
 pub fn attach(folder: &Folder, path: &str, stored: &Stored) -> Result<(), Error> {
@@ -27,9 +31,56 @@ pub fn manifest(folder: &Folder, path: &str, reference: &str, bytes: &[u8]) -> R
     folder.link(&format!("{file}.manifest"), &file)
 }
 
-pub fn tag(folder: &Folder, path: &str, tag: &str, stored: &Stored) -> Result<(), Error> {
-    manifest(folder, path, tag, &stored.manifest)?;
-    folder.symlink(&format!("../manifests/{}", stored.image.manifest), &format!("v2/{path}/links/{tag}"))
+/// Points a tag at an image, or at an index of one for each platform. Returns the entries for `index.json`.
+pub fn tag(
+    folder: &Folder,
+    name: &Name,
+    paths: &BTreeSet<String>,
+    tag: &str,
+    images: &[&Stored],
+) -> Result<Vec<Value>, Error> {
+    let reference = format!("{name}:{tag}");
+    let link = |path, target: Digest| {
+        folder.symlink(&format!("../manifests/{target}"), &format!("v2/{path}/links/{tag}"))
+    };
+    if let [stored] = images {
+        for path in paths {
+            manifest(folder, path, tag, &stored.manifest)?;
+            link(path, stored.image.manifest)?;
+        }
+        return Ok(vec![index_entry(REFERENCE, &reference, stored)]);
+    }
+    let entry = |stored: &&Stored| {
+        let Image { manifest, config, .. } = &stored.image;
+        platforms::entry(
+            MANIFEST_TYPE,
+            *manifest,
+            stored.manifest.len(),
+            platforms::platform(&config.os, &config.architecture),
+        )
+    };
+    let index = platforms::index(images.iter().map(entry).collect()).compact().into_bytes();
+    let digest = Digest::of(&index);
+    folder.put(&blob_path(&digest), &index)?;
+    for path in paths {
+        folder.put(&format!("v2/{path}/manifests/{digest}"), &index)?;
+        folder.sync()?;
+        folder.put(&format!("v2/{path}/manifests/{tag}"), &index)?;
+        link(path, digest)?;
+        // Only an image has that ending.
+        folder.remove(&format!("v2/{path}/manifests/{tag}.manifest"))?;
+    }
+    let whole = Value::object([
+        ("mediaType", Value::from(INDEX_TYPE)),
+        ("digest", digest.to_string().into()),
+        ("size", length(index.len()).into()),
+        ("annotations", Value::object([(REFERENCE, reference.as_str().into())])),
+    ]);
+    Ok(images
+        .iter()
+        .map(|stored| index_entry(PLATFORM_REFERENCE, &reference, stored))
+        .chain([whole])
+        .collect())
 }
 
 pub fn tag_list(folder: &Folder, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
@@ -60,18 +111,16 @@ pub(crate) fn length(bytes: usize) -> i64 {
 }
 
 /// What `index.json` says of one tag.
-pub fn index_entry(name: &Name, tag: &str, stored: &Stored) -> Value {
+fn index_entry(annotation: &str, reference: &str, stored: &Stored) -> Value {
     let config = &stored.image.config;
-    let annotations = [
-        ("org.opencontainers.image.created", Value::from(CREATED)),
-        ("org.opencontainers.image.ref.name", format!("{name}:{tag}").into()),
-    ];
+    let annotations =
+        [("org.opencontainers.image.created", Value::from(CREATED)), (annotation, reference.into())];
     Value::object([
         ("mediaType", Value::from(MANIFEST_TYPE)),
         ("digest", stored.image.manifest.to_string().into()),
         ("size", length(stored.manifest.len()).into()),
         ("annotations", Value::object(annotations)),
-        ("platform", crate::platforms::platform(&config.os, &config.architecture)),
+        ("platform", platforms::platform(&config.os, &config.architecture)),
     ])
 }
 

@@ -23,6 +23,14 @@ pub fn cpuinfo(count: u32) -> String {
     text
 }
 
+/// The same on arm64: the Cortex-A53 that qemu shows.
+pub fn arm_cpuinfo(count: u32) -> String {
+    let model = "model name\t: ARMv8 Processor rev 4 (v8l)\nBogoMIPS\t: 100.00\n\
+                 Features\t: fp asimd aes pmull sha1 sha2 crc32 cpuid\nCPU implementer\t: 0x41\n\
+                 CPU architecture: 8\nCPU variant\t: 0x0\nCPU part\t: 0xd03\nCPU revision\t: 4\n";
+    (0..count).map(|n| format!("processor\t: {n}\n{model}\n")).collect()
+}
+
 /// `/proc/stat` of `count` processors that have never worked.
 pub fn stat(count: u32) -> String {
     let idle = "0 0 0 0 0 0 0 0 0 0";

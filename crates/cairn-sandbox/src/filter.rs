@@ -17,7 +17,7 @@ use std::sync::OnceLock;
 use libc::sock_filter;
 
 use crate::seccomp_rules::{
-    EVERYWHERE, I386, NEWEST, PRIVATE, ROOTLESS, Rule, Then, USERS, VARIED, When, X86_64,
+    EVERYWHERE, I386, NATIVE, NEWEST, PRIVATE, ROOTLESS, Rule, Then, USERS, VARIED, When,
 };
 use crate::seccomp_rules::{STAT, UNAME};
 
@@ -36,7 +36,7 @@ const fn high(arg: u32) -> u32 {
 /// Which rules a build has besides those for everybody.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Kind {
-    /// An ordinary user builds.
+    /// An ordinary user builds, or root does in a user namespace, where a write also takes setuid away.
     pub rootless: bool,
     /// He does so with a `USER` that is not root.
     pub user: bool,
@@ -67,9 +67,9 @@ pub fn program(kind: Kind) -> &'static [sock_filter] {
 }
 
 fn build(rules: &[&'static Rule]) -> Program {
-    let wide = table(rules, |rule| rule.x86_64);
+    let wide = table(rules, |rule| rule.native);
     let narrow = table(rules, |rule| rule.i386);
-    let mut program = vec![load(ARCH), jump(libc::BPF_JEQ, X86_64, 0, 1), skip(1), skip(wide.len())];
+    let mut program = vec![load(ARCH), jump(libc::BPF_JEQ, NATIVE, 0, 1), skip(1), skip(wide.len())];
     program.extend(wide);
     program.push(jump(libc::BPF_JEQ, I386, 1, 0));
     program.push(give(libc::SECCOMP_RET_KILL_PROCESS));
@@ -273,60 +273,60 @@ mod tests {
     fn answers_by_call_and_argument() {
         let program = program(ALL);
         let cases: &[(&str, u32, u32, [u64; 6], u32)] = &[
-            ("read", X86_64, 0, [0; 6], ALLOW),
+            ("read", NATIVE, 0, [0; 6], ALLOW),
             ("exit, 32-bit", I386, 1, [0; 6], ALLOW),
             ("getpid, 32-bit", I386, 20, [0; 6], ALLOW),
-            ("mount", X86_64, 165, [0; 6], ASK),
+            ("mount", NATIVE, 165, [0; 6], ASK),
             ("mount, 32-bit", I386, 21, [0; 6], ASK),
-            ("number 22 means pipe in the 64-bit table", X86_64, 22, [0; 6], ALLOW),
-            ("a call newer than the table", X86_64, NEWEST + 1, [0; 6], errno(libc::ENOSYS)),
-            ("the x32 table", X86_64, 0x4000_0000, [0; 6], errno(libc::ENOSYS)),
+            ("number 22 means pipe in the 64-bit table", NATIVE, 22, [0; 6], ALLOW),
+            ("a call newer than the table", NATIVE, NEWEST + 1, [0; 6], errno(libc::ENOSYS)),
+            ("the x32 table", NATIVE, 0x4000_0000, [0; 6], errno(libc::ENOSYS)),
             ("another architecture", 0x1234, 0, [0; 6], libc::SECCOMP_RET_KILL_PROCESS),
-            ("fork", X86_64, 56, [17, 0, 0, 0, 0, 0], ALLOW),
-            ("a user namespace", X86_64, 56, [0x1000_0011, 0, 0, 0, 0, 0], ASK),
-            ("clone3", X86_64, 435, [0; 6], errno(libc::ENOSYS)),
-            ("unshare of files", X86_64, 272, [0x400, 0, 0, 0, 0, 0], ALLOW),
-            ("unshare of time", X86_64, 272, [0x80, 0, 0, 0, 0, 0], ASK),
-            ("a pipe by mknod", X86_64, 133, [0, 0o010644, 0, 0, 0, 0], ASK),
-            ("a device by mknod", X86_64, 133, [0, 0o020644, 0, 0, 0, 0], ASK),
+            ("fork", NATIVE, 56, [17, 0, 0, 0, 0, 0], ALLOW),
+            ("a user namespace", NATIVE, 56, [0x1000_0011, 0, 0, 0, 0, 0], ASK),
+            ("clone3", NATIVE, 435, [0; 6], errno(libc::ENOSYS)),
+            ("unshare of files", NATIVE, 272, [0x400, 0, 0, 0, 0, 0], ALLOW),
+            ("unshare of time", NATIVE, 272, [0x80, 0, 0, 0, 0, 0], ASK),
+            ("a pipe by mknod", NATIVE, 133, [0, 0o010644, 0, 0, 0, 0], ASK),
+            ("a device by mknod", NATIVE, 133, [0, 0o020644, 0, 0, 0, 0], ASK),
             ("a disk by mknodat", I386, 297, [0, 0, 0o060644, 0, 0, 0], ASK),
-            ("a unix socket", X86_64, 41, [1, 1, 0, 0, 0, 0], ALLOW),
-            ("a vsock", X86_64, 41, [40, 1, 0, 0, 0, 0], errno(libc::EAFNOSUPPORT)),
+            ("a unix socket", NATIVE, 41, [1, 1, 0, 0, 0, 0], ALLOW),
+            ("a vsock", NATIVE, 41, [40, 1, 0, 0, 0, 0], errno(libc::EAFNOSUPPORT)),
             ("a vsock, 32-bit", I386, 359, [40, 1, 0, 0, 0, 0], errno(libc::EAFNOSUPPORT)),
             ("any by socketcall", I386, 102, [1, 0, 0, 0, 0, 0], errno(libc::EAFNOSUPPORT)),
             ("socketpair by socketcall", I386, 102, [8, 0, 0, 0, 0, 0], ALLOW),
-            ("route netlink", X86_64, 41, [16, 3, 0, 0, 0, 0], ALLOW),
-            ("audit netlink", X86_64, 41, [16, 3, 9, 0, 0, 0], errno(libc::EPROTONOSUPPORT)),
-            ("connect", X86_64, 42, [0; 6], ASK),
-            ("send", X86_64, 44, [0; 6], ALLOW),
-            ("sendto low address", X86_64, 44, [0, 0, 0, 0, 1, 0], ASK),
-            ("sendto high address", X86_64, 44, [0, 0, 0, 0, 1 << 40, 0], ASK),
-            ("an ordinary ioctl", X86_64, 16, [0, 0x5401, 0, 0, 0, 0], ALLOW),
-            ("TIOCSTI", X86_64, 16, [0, 0x5412, 0, 0, 0, 0], ASK),
-            ("TIOCSTI with high bits", X86_64, 16, [0, 0xf_0000_5412, 0, 0, 0, 0], ASK),
-            ("getxattr", X86_64, 191, [0; 6], errno(libc::EOPNOTSUPP)),
-            ("setting processors", X86_64, 203, [0; 6], errno(0)),
-            ("chown", X86_64, 92, [0; 6], ASK),
+            ("route netlink", NATIVE, 41, [16, 3, 0, 0, 0, 0], ALLOW),
+            ("audit netlink", NATIVE, 41, [16, 3, 9, 0, 0, 0], errno(libc::EPROTONOSUPPORT)),
+            ("connect", NATIVE, 42, [0; 6], ASK),
+            ("send", NATIVE, 44, [0; 6], ALLOW),
+            ("sendto low address", NATIVE, 44, [0, 0, 0, 0, 1, 0], ASK),
+            ("sendto high address", NATIVE, 44, [0, 0, 0, 0, 1 << 40, 0], ASK),
+            ("an ordinary ioctl", NATIVE, 16, [0, 0x5401, 0, 0, 0, 0], ALLOW),
+            ("TIOCSTI", NATIVE, 16, [0, 0x5412, 0, 0, 0, 0], ASK),
+            ("TIOCSTI with high bits", NATIVE, 16, [0, 0xf_0000_5412, 0, 0, 0, 0], ASK),
+            ("getxattr", NATIVE, 191, [0; 6], errno(libc::EOPNOTSUPP)),
+            ("setting processors", NATIVE, 203, [0; 6], errno(0)),
+            ("chown", NATIVE, 92, [0; 6], ASK),
             ("chown, 32-bit", I386, 182, [0; 6], ASK),
-            ("groups", X86_64, 115, [64, 0, 0, 0, 0, 0], ASK),
-            ("the time of day", X86_64, 228, [0; 6], ASK),
-            ("time since the start", X86_64, 228, [1, 0, 0, 0, 0, 0], ALLOW),
+            ("groups", NATIVE, 115, [64, 0, 0, 0, 0, 0], ASK),
+            ("the time of day", NATIVE, 228, [0; 6], ASK),
+            ("time since the start", NATIVE, 228, [1, 0, 0, 0, 0, 0], ALLOW),
             ("a directory's entries, 32-bit", I386, 220, [0; 6], ASK),
         ];
         for (what, arch, number, args, expected) in cases {
             assert_eq!(run(program, *arch, *number, *args), *expected, "{what}");
         }
         assert_eq!(
-            run(super::program(Kind { varied: true, ..Kind::default() }), X86_64, 92, [0; 6]),
+            run(super::program(Kind { varied: true, ..Kind::default() }), NATIVE, 92, [0; 6]),
             ALLOW,
             "root's chown"
         );
         assert_eq!(
-            run(super::program(Kind { rootless: true, ..Kind::default() }), X86_64, 228, [0; 6]),
+            run(super::program(Kind { rootless: true, ..Kind::default() }), NATIVE, 228, [0; 6]),
             ALLOW,
             "the clock, ordinarily"
         );
-        assert_eq!(run(super::program(Kind::default()), X86_64, 217, [0; 6]), ASK, "directories, always");
+        assert_eq!(run(super::program(Kind::default()), NATIVE, 217, [0; 6]), ASK, "directories, always");
     }
 
     /// The tree must say what the table says, and init must find the rule for all that is
@@ -335,13 +335,13 @@ mod tests {
     fn tree_and_table_agree_on_every_call() {
         let program = program(ALL);
         let arguments = [0, 1, 3, 16, 40, 0x5412, 0o020000, 0x1000_0000];
-        for arch in [X86_64, I386] {
+        for arch in [NATIVE, I386] {
             for number in 0..=NEWEST {
                 for value in arguments {
                     let args = [value; 6];
                     let got = run(program, arch, number, args);
                     let first = seccomp_rules::all().find(|rule| {
-                        let ours = if arch == X86_64 { rule.x86_64 } else { rule.i386 };
+                        let ours = if arch == NATIVE { rule.native } else { rule.i386 };
                         ours == Some(number) && rule.when.iter().all(|when| when.holds(&args))
                     });
                     let what = format!("call {number} of {arch:#x} with {value:#x}");

@@ -61,6 +61,9 @@ fn live(plan: &mut Plan) -> Result<(), Failure> {
         root::write_file(CWD, c"/proc/self/gid_map", &plan.init_maps[1]).at(Step::UserMap)?;
         root::write_file(CWD, c"/proc/self/uid_map", &plan.init_maps[0]).at(Step::UserMap)?;
     }
+    if plan.maps_all_users() && rustix::io::read(&plan.report, &mut [0u8; 1]) != Ok(1) {
+        sys::exit(0);
+    }
     loopback().at(Step::Loopback)?;
     rustix::system::sethostname(&plan.hostname).at(Step::HostName)?;
     sys::set_domain_name(b"(none)").at(Step::HostName)?;
@@ -73,6 +76,8 @@ fn live(plan: &mut Plan) -> Result<(), Failure> {
         let most = getrlimit(Resource::Nofile).maximum;
         setrlimit(Resource::Nofile, Rlimit { current: most, maximum: most }).at(Step::Limits)?;
     }
+    let binfmt = (!plan.interpreters.is_empty()).then(|| crate::emulation::register(&plan.interpreters));
+    let _binfmt = binfmt.transpose().at(Step::Emulator)?;
     start(plan, proc, first)
 }
 

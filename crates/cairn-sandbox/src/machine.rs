@@ -9,7 +9,8 @@ const OTHER_VERSION: &str = "#2 SMP elsewhere";
 
 /// Files below `/proc` with the contents that replace theirs.
 pub fn proc_files(request: &Request) -> Vec<(&'static CStr, String)> {
-    let mut files = vec![(c"cpuinfo", cpus::cpuinfo(request.cpus)), (c"stat", cpus::stat(request.cpus))];
+    let cpuinfo = if machine(request) == "aarch64" { cpus::arm_cpuinfo } else { cpus::cpuinfo };
+    let mut files = vec![(c"cpuinfo", cpuinfo(request.cpus)), (c"stat", cpus::stat(request.cpus))];
     if request.conditions.old_kernel_name {
         files.extend([
             (c"version", format!("Linux version {OTHER_RELEASE} (nobody@example) {OTHER_VERSION}\n")),
@@ -23,16 +24,12 @@ pub fn proc_files(request: &Request) -> Vec<(&'static CStr, String)> {
 
 /// The `struct utsname` to answer with, if any.
 pub fn uname(request: &Request) -> Option<Vec<u8>> {
-    let fields = [
-        "Linux",
-        &request.conditions.hostname,
-        OTHER_RELEASE,
-        OTHER_VERSION,
-        std::env::consts::ARCH,
-        "(none)",
-    ];
+    let (kernel, is_varied) = (rustix::system::uname(), request.conditions.old_kernel_name);
+    let real = [kernel.release(), kernel.version()].map(|text| text.to_str().unwrap_or_default());
+    let [release, version] = if is_varied { [OTHER_RELEASE, OTHER_VERSION] } else { real };
+    let fields = ["Linux", &request.conditions.hostname, release, version, machine(request), "(none)"];
     let padded = |field: &str| field.bytes().chain(std::iter::repeat(0)).take(65).collect::<Vec<u8>>();
-    request.conditions.old_kernel_name.then(|| fields.map(padded).concat())
+    (is_varied || request.emulation.is_some()).then(|| fields.map(padded).concat())
 }
 
 /// The host's figures, with one more GiB in total.
@@ -40,4 +37,9 @@ fn other_meminfo() -> String {
     let text = std::fs::read_to_string("/proc/meminfo").unwrap_or_default();
     let total: u64 = text.split_whitespace().nth(1).and_then(|number| number.parse().ok()).unwrap_or(0);
     text.replacen(&total.to_string(), &(total + (1 << 20)).to_string(), 1)
+}
+
+/// An x86 twin must name the machine of the program that it stands in for.
+fn machine(request: &Request) -> &'static str {
+    if request.emulation.is_some() { "aarch64" } else { std::env::consts::ARCH }
 }

@@ -161,6 +161,11 @@ impl<'a> Owners<'a> {
 
     /// As root's build would show an open file.
     pub fn of(&self, file: &OwnedFd, stat: &Stat) -> Seen {
+        if !self.plan.rootless {
+            let special =
+                self.notes.find(stat).or_else(|| self.written_to(stat)).map_or(0, |note| note.special);
+            return Seen { uid: stat.st_uid, gid: stat.st_gid, special };
+        }
         // Of the host, or of the kernel: root's there.
         if stat.st_uid != 0 {
             return Seen { uid: 0, gid: 0, special: 0 };
@@ -284,6 +289,22 @@ impl<'a> Owners<'a> {
     /// Whether the command's user is in a group.
     pub fn is_member(&self, gid: u32) -> bool {
         gid == self.plan.gid || self.plan.groups.iter().any(|group| group.as_raw() == gid)
+    }
+
+    /// For root in a user namespace, before the kernel changes the mode (if one is given) or the owner of a file.
+    /// Returns whether that has been done here instead.
+    pub fn note_special(&mut self, file: OwnedFd, mode: Option<u32>) -> Result<bool, Errno> {
+        let stat = fstat(&file)?;
+        let noted = self.of(&file, &stat).special;
+        if FileType::from_raw_mode(stat.st_mode) != FileType::RegularFile
+            || (noted | mode.unwrap_or(0)) & SPECIAL == 0
+        {
+            return Ok(false);
+        }
+        match mode {
+            Some(mode) => self.set_mode(file, &stat, mode & 0o7777).map(|()| true),
+            None => self.drop_special(file, &stat, noted).map(|()| false),
+        }
     }
 
     /// A new owner takes setuid and setgid away, as in the kernel.

@@ -54,6 +54,8 @@ pub struct Plan {
     pub mounts: Vec<MountPlan>,
     pub proc_files: Vec<(&'static std::ffi::CStr, String)>,
     pub uname: Option<Vec<u8>>,
+    /// Rules for `binfmt_misc`. With any, root gets a user namespace too.
+    pub interpreters: Vec<String>,
     /// Takes the descriptor of the network interface, if there is to be one.
     pub network: Option<OwnedFd>,
 
@@ -162,6 +164,7 @@ impl Plan {
             proc_files: machine::proc_files(request),
             uname: machine::uname(request),
             network: None,
+            interpreters: request.emulation.iter().flat_map(crate::Emulation::rules).collect(),
             first: program::start(),
             argv: arguments(&request.argv, &env)?,
             env: strings("env", env.into_iter().map(|(name, value)| format!("{name}={value}")))?,
@@ -182,7 +185,7 @@ impl Plan {
             private: request.below.private,
             made: None,
             filter: filter::program(filter::Kind {
-                rootless,
+                rootless: rootless || request.emulation.is_some() && request.uid == 0,
                 user: rootless && request.uid != 0,
                 private: rootless && request.uid != 0 && request.below.private,
                 varied: request.conditions.need_answers(),
@@ -201,6 +204,11 @@ impl Plan {
 }
 
 impl Plan {
+    /// Whether root needs a user namespace, in which the caller maps every user to itself.
+    pub fn maps_all_users(&self) -> bool {
+        !self.rootless && !self.interpreters.is_empty()
+    }
+
     /// Whether the kernel stops user 0 at the limit of processes by itself.
     pub fn needs_group(&self) -> bool {
         self.pid_max.is_none() && !self.rootless

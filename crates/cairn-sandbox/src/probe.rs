@@ -7,6 +7,7 @@ use std::fs::{self, DirBuilder, Permissions};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
+use crate::Emulation;
 use crate::cgroup::Group;
 use crate::error::Error;
 use crate::outcome::Outcome;
@@ -34,6 +35,20 @@ pub fn probe(dir: &Path) -> Vec<Check> {
     let mut checks = vec![user(), devices(), sandbox(dir), narrow_programs(dir), process_limit()];
     checks.retain(|check| !check.name.is_empty());
     checks
+}
+
+/// Whether arm64 programs can be emulated here. A program that only exits takes the place of qemu.
+pub fn probe_emulation(dir: &Path) -> Check {
+    let mut arm = program(EXIT_64, true);
+    arm[18] = crate::program::AARCH64 as u8;
+    let name = "arm64 emulation";
+    match try_with(dir, &arm, Some(&program(EXIT_64, true))) {
+        Ok(outcome) if outcome.succeeded() => {
+            good(name, "a sandbox can register an emulator without touching the host's")
+        }
+        Ok(outcome) => Check { name, found: outcome.status.to_string(), ok: false, fix: None },
+        Err(error) => Check { name, found: error.to_string(), ok: false, fix: error.remedy() },
+    }
 }
 
 fn is_root() -> bool {
@@ -64,7 +79,11 @@ fn devices() -> Check {
 }
 
 /// `_start: mov eax, 60; xor edi, edi; syscall`
+#[cfg(target_arch = "x86_64")]
 const EXIT_64: &[u8] = &[0xb8, 60, 0, 0, 0, 0x31, 0xff, 0x0f, 0x05];
+/// `_start: mov x0, 0; mov x8, 93; svc 0`
+#[cfg(target_arch = "aarch64")]
+const EXIT_64: &[u8] = &[0, 0, 0x80, 0xd2, 0xa8, 0x0b, 0x80, 0xd2, 1, 0, 0, 0xd4];
 /// `_start: mov eax, 1; xor ebx, ebx; int 0x80`
 const EXIT_32: &[u8] = &[0xb8, 1, 0, 0, 0, 0x31, 0xdb, 0xcd, 0x80];
 
@@ -80,6 +99,9 @@ fn sandbox(dir: &Path) -> Check {
 
 fn narrow_programs(dir: &Path) -> Check {
     let name = "32-bit programs";
+    if cfg!(target_arch = "aarch64") {
+        return good(name, "not needed: an ARM machine gets stage 3 by its digest");
+    }
     match try_program(dir, &program(EXIT_32, false)) {
         Ok(outcome) if outcome.succeeded() => good(name, "they run, as the first bootstrap stages need"),
         Err(Error::Exec { .. }) | Ok(_) => Check {
@@ -113,13 +135,22 @@ fn process_limit() -> Check {
 }
 
 fn try_program(dir: &Path, program: &[u8]) -> Result<Outcome, Error> {
+    try_with(dir, program, None)
+}
+
+fn try_with(dir: &Path, program: &[u8], emulator: Option<&[u8]>) -> Result<Outcome, Error> {
     let place = Place::new(dir)?;
-    let path = place.0.join("root/run");
-    let host = |source| Error::Host { path: path.clone(), source };
-    fs::write(&path, program).map_err(host)?;
-    fs::set_permissions(&path, Permissions::from_mode(0o755)).map_err(host)?;
+    for (name, bytes) in [("root/run", program), ("root/qemu", emulator.unwrap_or_default())] {
+        let path = place.0.join(name);
+        fs::write(&path, bytes)
+            .and_then(|()| fs::set_permissions(&path, Permissions::from_mode(0o755)))
+            .map_err(|source| Error::Host { path, source })?;
+    }
     let mut request = Request::new(place.0.join("root"), place.0.join("upper"), place.0.join("work"));
     request.argv = vec!["/run".into()];
+    request.emulation =
+        emulator.map(|_| Emulation { directory: place.0.join("root"), cpu: "none", ..Emulation::default() });
+    request.mounts = request.emulation.iter().flat_map(Emulation::mounts).collect();
     request.limits.seconds = Some(30);
     run(&request)
 }

@@ -17,6 +17,7 @@ unsafe extern "C" {
 
 // Arguments: paths to try, an empty one, then the command's arguments. The most telling
 // error wins, as in a shell: "no such file" goes on, "permission denied" goes on and is kept.
+#[cfg(target_arch = "x86_64")]
 std::arch::global_asm!(
     ".pushsection .rodata.cairn_start, \"a\", @progbits",
     ".globl cairn_start, cairn_start_end",
@@ -71,6 +72,61 @@ std::arch::global_asm!(
     exec = const Step::Exec as i32,
 );
 
+#[cfg(target_arch = "aarch64")]
+std::arch::global_asm!(
+    ".pushsection .rodata.cairn_start, \"a\", @progbits",
+    ".globl cairn_start, cairn_start_end",
+    ".hidden cairn_start, cairn_start_end",
+    ".balign 4",
+    "cairn_start:",
+    "    mov x0, {report}",
+    "    mov x1, 2", // F_SETFD
+    "    mov x2, 1", // FD_CLOEXEC
+    "    mov x8, 25", // fcntl
+    "    svc 0",
+    "    ldr x0, [sp]",
+    "    add x19, sp, 8",
+    "    add x2, x19, x0, lsl 3",
+    "    add x2, x2, 8", // the environment
+    "    mov x1, x19",
+    "    mov w20, 2", // ENOENT
+    "2:  ldr x0, [x1], 8", // in the end: the command's arguments
+    "    cbz x0, 4f",
+    "    ldrb w3, [x0]",
+    "    cbnz w3, 2b",
+    "3:  ldr x0, [x19], 8",
+    "    ldrb w3, [x0]",
+    "    cbz w3, 4f",
+    "    mov x8, 221", // execve
+    "    svc 0",
+    "    neg w0, w0",
+    "    cmp w0, 2",
+    "    b.eq 3b",
+    "    cmp w0, 20", // ENOTDIR
+    "    b.eq 3b",
+    "    mov w20, w0",
+    "    cmp w0, 13", // EACCES
+    "    b.eq 3b",
+    "4:  mov w0, {exec}",
+    "    stp w0, w20, [sp, -16]!",
+    "    mov x0, {report}",
+    "    mov x1, sp",
+    "    mov x2, 8",
+    "    mov x8, 64", // write
+    "    svc 0",
+    "    mov x0, 127",
+    "    mov x8, 94", // exit_group
+    "    svc 0",
+    "cairn_start_end:",
+    ".popsection",
+    report = const REPORT,
+    exec = const Step::Exec as i32,
+);
+
+/// ELF's numbers for arm64, and for the machine that this runs on.
+pub const AARCH64: u16 = 183;
+const NATIVE: u16 = if cfg!(target_arch = "aarch64") { AARCH64 } else { 62 };
+
 /// The program that starts the command.
 pub fn start() -> Vec<u8> {
     let (first, end) = (&raw const cairn_start, &raw const cairn_start_end);
@@ -82,7 +138,7 @@ pub fn start() -> Vec<u8> {
 /// The smallest static ELF program with this code.
 pub fn program(code: &[u8], wide: bool) -> Vec<u8> {
     const BASE: u64 = 0x10000;
-    let (class, machine, header, entry) = if wide { (2u8, 62u16, 64u16, 56u16) } else { (1, 3, 52, 32) };
+    let (class, machine, header, entry) = if wide { (2u8, NATIVE, 64u16, 56u16) } else { (1, 3, 52, 32) };
     let start = u64::from(header + entry);
     let size = start + code.len() as u64;
     let mut file = vec![0x7f, b'E', b'L', b'F', class, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0];

@@ -44,6 +44,13 @@ fn isolation(step: &str, source: &io::Error) -> Option<String> {
         );
     }
     match code {
+        _ if is(&[Step::Emulator]) => Some(format!(
+            "arm64 builds on x86 need Linux 6.7 (this is {kernel}) with its module loaded: sudo modprobe binfmt_misc"
+        )),
+        _ if is_emulated() => Some(format!(
+            "this cairn for {} runs under an emulator, where no sandbox works: use one for this machine's CPU (docs/arm64.md)",
+            std::env::consts::ARCH
+        )),
         libc::ENOSYS if namespaces => Some(container()),
         libc::ENOSYS => Some(format!("boot Linux 5.12 or newer, or {}", container())),
         libc::EINVAL if is(&[Step::Propagation]) => Some(CHROOT.into()),
@@ -136,6 +143,16 @@ impl Error {
     pub fn remedy(&self) -> Option<String> {
         remedy(self)
     }
+}
+
+/// An emulator answers `uname` itself, and Rosetta names itself as the CPU. On the same kind of CPU, qemu lacks a
+/// call that every kernel with seccomp has.
+fn is_emulated() -> bool {
+    let kernel = setting("/proc/sys/kernel/arch");
+    let has_seccomp = setting("/proc/self/status").contains("Seccomp:");
+    !["", std::env::consts::ARCH].contains(&kernel.as_str())
+        || setting("/proc/cpuinfo").contains("VirtualApple")
+        || has_seccomp && rustix::thread::secure_computing_mode() == Err(rustix::io::Errno::INVAL)
 }
 
 #[cfg(test)]

@@ -52,6 +52,8 @@ pub struct Request {
     pub network: bool,
     /// Adds `LC_ALL=C` and `TZ=UTC` to an environment that lacks them.
     pub fixed_locale: bool,
+    /// Runs arm64 programs on x86. See also [`Emulation::mounts`].
+    pub emulation: Option<Emulation>,
     /// Ceilings on what the command may use.
     pub limits: Limits,
     /// Takes what the command prints, through a pipe. `None` discards it.
@@ -81,6 +83,7 @@ impl Request {
             mounts: Vec::new(),
             cpus: 1,
             network: false,
+            emulation: None,
             fixed_locale: true,
             limits: Limits::default(),
             log: None,
@@ -90,7 +93,20 @@ impl Request {
     }
 }
 
-/// Rootless only: what is known of the files in [`Request::lower`] besides the files.
+/// How arm64 programs run on x86.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Emulation {
+    /// A directory with the static program `qemu`.
+    pub directory: PathBuf,
+    /// The CPU model that it shows.
+    pub cpu: &'static str,
+    /// Each x86 program's name, and the first bytes of the arm64 program that it stands in for, at most 256.
+    pub twins: Vec<(String, Vec<u8>)>,
+    /// The layers that hold those programs, topmost first.
+    pub twin_layers: Vec<PathBuf>,
+}
+
+/// Without root, or with emulation: what is known of the files in [`Request::lower`] besides the files.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Below {
     /// Owners of symbolic links by path, without leading `/`. Others are root's.

@@ -74,7 +74,7 @@ fn carry_out(
     // Kept until init is gone. Without one, init still counts.
     let group = plan.needs_group().then(|| Group::new(request.limits.processes)).flatten();
     plan.group = group.as_ref().map(|group| group.door.as_raw_fd());
-    let init = start(&mut plan)?;
+    let init = start(&mut plan, &ours)?;
     // The other end must close when init ends.
     drop(plan);
     let heard = listen(&init, ours.as_fd(), request, &mut log);
@@ -91,8 +91,8 @@ fn carry_out(
     heard?.outcome(request, ended.map(|status| format!("{status:?}")), cpu_time)
 }
 
-fn start(plan: &mut Plan) -> Result<OwnedFd, Error> {
-    let user = if plan.rootless { libc::CLONE_NEWUSER } else { 0 };
+fn start(plan: &mut Plan, socket: &OwnedFd) -> Result<OwnedFd, Error> {
+    let user = if plan.rootless || plan.maps_all_users() { libc::CLONE_NEWUSER } else { 0 };
     // No handler of the caller's may run in the copy.
     let blocked = sys::block_signals(u64::MAX);
     let forked = sys::fork_into((NAMESPACES | user) as u64);
@@ -101,10 +101,26 @@ fn start(plan: &mut Plan) -> Result<OwnedFd, Error> {
     }
     sys::block_signals(blocked);
     match forked {
-        Ok(Forked::Parent { pidfd }) => Ok(pidfd),
+        Ok(Forked::Parent { pid, pidfd }) => {
+            if plan.maps_all_users() {
+                map_all_users(pid, socket).map_err(|source| refused(Step::UserMap.words(), source))?;
+            }
+            Ok(pidfd)
+        }
         Ok(Forked::Child) => unreachable!("init never returns"),
         Err(errno) => Err(isolation(FIRST_STEP, errno)),
     }
+}
+
+/// Init waits for this, and ends if the socket closes instead.
+fn map_all_users(init: usize, socket: &OwnedFd) -> io::Result<()> {
+    for name in ["uid_map", "gid_map"] {
+        let ours = std::fs::read_to_string(format!("/proc/self/{name}"))?;
+        let numbers: Vec<&str> = ours.split_whitespace().collect();
+        let ranges = numbers.chunks_exact(3).map(|range| format!("{0} {0} {1}\n", range[0], range[2]));
+        std::fs::write(format!("/proc/{init}/{name}"), ranges.collect::<String>())?;
+    }
+    Ok(rustix::io::write(socket, b"m").map(drop)?)
 }
 
 /// What init said.

@@ -103,6 +103,11 @@ impl<'a> Answers<'a> {
             }
         };
         match question {
+            Question::Groups { .. } | Question::Change(_) if !self.plan.rootless => Answer::Continue,
+            Question::Chown { file, .. } if !self.plan.rootless => self.note_special(call, file, None),
+            Question::Chmod { file, mode } if !self.plan.rootless => {
+                self.note_special(call, file, Some(call.arg(mode) as u32))
+            }
             Question::Device => {
                 self.noted = Noted::Call(rule);
                 Answer::Error(Errno::PERM)
@@ -116,7 +121,13 @@ impl<'a> Answers<'a> {
                 Answer::Continue
             }
             Question::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
-            Question::Processors => call.processors(self.plan.cpus),
+            Question::Processors => {
+                // On arm64 this is the only deferred call that every Go program starts with.
+                if cfg!(target_arch = "aarch64") && self.plan.clock_ahead != 0 {
+                    vdso::use_calls(self.proc, call.pid, false);
+                }
+                call.processors(self.plan.cpus)
+            }
             Question::Groups { narrow } => call.groups(&self.plan.groups, narrow),
             Question::Clock(form) => self.clock(form, call),
             Question::Entries { wide } => self.entries(wide, call),
@@ -138,6 +149,13 @@ impl<'a> Answers<'a> {
                 Ok(()) => Answer::Continue,
                 Err(errno) => Answer::Error(errno),
             },
+        }
+    }
+
+    fn note_special(&mut self, call: &Call<'_>, file: Named, mode: Option<u32>) -> Answer {
+        match self.open(call, file).and_then(|file| self.owners.note_special(file, mode)) {
+            Ok(true) => Answer::Value(0),
+            _ => Answer::Continue,
         }
     }
 
@@ -300,14 +318,13 @@ impl<'a> Answers<'a> {
         {
             return Answer::Error(errno);
         }
-        let on_disk = Seen { uid: stat.st_uid, gid: stat.st_gid, special: 0 };
-        let seen = if self.plan.rootless { self.owners.of(&file, &stat) } else { on_disk };
+        let seen = self.owners.of(&file, &stat);
         let is_own =
             seen == (Seen { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0;
         let shift = self
             .shift()
             .filter(|shift| shift.recent.contains(&stat.st_ctime) && stat.st_dev != self.owners.proc_device);
-        if shift.is_none() && (is_own || !self.plan.rootless) {
+        if shift.is_none() && (is_own || !self.plan.rootless && seen.special == 0) {
             return Answer::Continue;
         }
         let layout = match (to, call.narrow, wide) {

@@ -9,6 +9,8 @@ use libc::c_int;
 use crate::owners::SPECIAL;
 use crate::permissions::Need;
 
+mod aarch64;
+
 /// The newest call known here, `removexattrat`, has the same number in both tables.
 pub const NEWEST: u32 = 466;
 
@@ -16,8 +18,8 @@ pub const NEWEST: u32 = 466;
 #[derive(Debug)]
 pub struct Rule {
     pub name: &'static str,
-    /// Number in the 64-bit table.
-    pub x86_64: Option<u32>,
+    /// Number in this machine's 64-bit table.
+    pub native: Option<u32>,
     /// Number in the 32-bit table.
     pub i386: Option<u32>,
     /// All must hold; none means always.
@@ -139,7 +141,14 @@ const fn rule(name: &'static str, x86_64: c_int, i386: c_int, then: Then) -> Rul
 }
 
 const fn when(name: &'static str, x86_64: c_int, i386: c_int, when: &'static [When], then: Then) -> Rule {
-    Rule { name, x86_64: number(x86_64), i386: number(i386), when, then }
+    let aarch64 = aarch64::number(x86_64);
+    Rule {
+        name,
+        native: number(if cfg!(target_arch = "aarch64") { aarch64 } else { x86_64 }),
+        i386: number(i386),
+        when,
+        then,
+    }
 }
 
 const fn number(n: c_int) -> Option<u32> {
@@ -403,7 +412,7 @@ pub fn all() -> impl Iterator<Item = &'static Rule> {
 /// which defers and whose conditions hold.
 pub fn find(arch: u32, number: u32, args: &[u64; 6]) -> Option<&'static Rule> {
     all().find(|rule| {
-        let ours = if arch == X86_64 { rule.x86_64 } else { rule.i386 };
+        let ours = if arch == NATIVE { rule.native } else { rule.i386 };
         ours == Some(number)
             && !matches!(rule.then, Then::Fail(_))
             && rule.when.iter().all(|condition| condition.holds(args))
@@ -434,8 +443,8 @@ impl When {
     }
 }
 
-/// `AUDIT_ARCH_X86_64`: what the kernel calls the 64-bit table.
-pub const X86_64: u32 = 0xc000_003e;
+/// `AUDIT_ARCH_AARCH64` or `AUDIT_ARCH_X86_64`: what the kernel calls the 64-bit table.
+pub const NATIVE: u32 = if cfg!(target_arch = "aarch64") { 0xc000_00b7 } else { 0xc000_003e };
 /// `AUDIT_ARCH_I386`: the 32-bit one, also behind `int 0x80` in a 64-bit program.
 pub const I386: u32 = 0x4000_0003;
 
@@ -448,7 +457,7 @@ mod tests {
     fn numbers_are_those_of_the_kernel() {
         let mut compared = 0;
         for (header, number) in
-            [("unistd_64.h", (|r| r.x86_64) as fn(&Rule) -> Option<u32>), ("unistd_32.h", |r| r.i386)]
+            [("unistd_64.h", (|r| r.native) as fn(&Rule) -> Option<u32>), ("unistd_32.h", |r| r.i386)]
         {
             let path = format!("/usr/include/x86_64-linux-gnu/asm/{header}");
             let Ok(text) = std::fs::read_to_string(path) else {

@@ -2,6 +2,7 @@
 //!
 //! The kernel fills its own structure; of a 32-bit caller's the fields are moved.
 
+use std::mem::offset_of;
 use std::os::fd::OwnedFd;
 
 use rustix::io::Errno;
@@ -114,16 +115,16 @@ pub fn describe(file: &OwnedFd, layout: Layout, seen: Seen, shift: Option<&Shift
     }
     let mut wide = [0u8; 144];
     sys::describe(file, &mut wide)?;
-    put(&mut wide, 28, seen.uid);
-    put(&mut wide, 32, seen.gid);
-    wide[25] |= (seen.special >> 8) as u8;
+    put(&mut wide, offset_of!(libc::stat, st_uid), seen.uid);
+    put(&mut wide, offset_of!(libc::stat, st_gid), seen.gid);
+    wide[offset_of!(libc::stat, st_mode) + 1] |= (seen.special >> 8) as u8;
     if let Some(shift) = shift {
         shift.apply(&mut wide, &[72, 88, 104], 64);
     }
     let (fields, length) = match layout {
         Layout::Narrow64 => (NARROW_64, 96),
         Layout::Narrow => (NARROW, 64),
-        _ => (&[(0, 144, 0, 144)][..], 144),
+        _ => (&[(0, 144, 0, 144)][..], size_of::<libc::stat>()),
     };
     for &(from, there, to, here) in fields {
         told.bytes[to..to + here].copy_from_slice(&wide[from..from + there.min(here)]);

@@ -16,8 +16,8 @@ pub mod net;
 
 pub type Result<T> = std::result::Result<T, Errno>;
 
-#[cfg(not(all(target_os = "linux", target_arch = "x86_64")))]
-compile_error!("the sandbox's system call tables are written for Linux on x86-64 only");
+#[cfg(not(all(target_os = "linux", any(target_arch = "x86_64", target_arch = "aarch64"))))]
+compile_error!("the sandbox's system call tables are written for Linux on x86-64 and arm64 only");
 
 /// The bare system call; a result from -4095 to -1 is an error number.
 ///
@@ -27,6 +27,18 @@ compile_error!("the sandbox's system call tables are written for Linux on x86-64
 #[inline(always)]
 unsafe fn call(number: libc::c_long, args: [usize; 6]) -> Result<usize> {
     let result: isize;
+    #[cfg(target_arch = "aarch64")]
+    // SAFETY: the instruction changes only x0; the rest is as below.
+    unsafe {
+        std::arch::asm!(
+            "svc 0",
+            in("x8") number,
+            inlateout("x0") args[0] as isize => result,
+            in("x1") args[1], in("x2") args[2], in("x3") args[3], in("x4") args[4], in("x5") args[5],
+            options(nostack),
+        );
+    }
+    #[cfg(target_arch = "x86_64")]
     // SAFETY: the instruction clobbers rcx, r11 and rax alone, as declared; what the
     // kernel reads or writes through the arguments is the caller's promise.
     unsafe {
@@ -51,7 +63,7 @@ fn fd_arg(fd: impl AsFd) -> usize {
 
 /// Which side of [`fork_into`] this is.
 pub enum Forked {
-    Parent { pidfd: OwnedFd },
+    Parent { pid: usize, pidfd: OwnedFd },
     Child,
 }
 
@@ -80,7 +92,7 @@ pub fn fork_into(namespaces: u64) -> Result<Forked> {
     match unsafe { call(libc::SYS_clone3, [&raw const args as usize, size, 0, 0, 0, 0]) }? {
         0 => Ok(Forked::Child),
         // SAFETY: the kernel has just put a new descriptor, owned by nobody else, there.
-        _ => Ok(Forked::Parent { pidfd: unsafe { OwnedFd::from_raw_fd(pidfd) } }),
+        pid => Ok(Forked::Parent { pid, pidfd: unsafe { OwnedFd::from_raw_fd(pidfd) } }),
     }
 }
 
@@ -177,7 +189,7 @@ pub fn execute(file: impl AsFd, argv: &Strings, envp: &Strings) -> Errno {
 /// Give a descriptor a second number, which a program that is executed gets.
 pub fn pass_on(fd: BorrowedFd<'_>, number: RawFd) -> Result<()> {
     // SAFETY: takes no pointer. Callers own no `OwnedFd` of that number that they use again.
-    unsafe { call(libc::SYS_dup2, [fd_arg(fd), number as usize, 0, 0, 0, 0]) }?;
+    unsafe { call(libc::SYS_dup3, [fd_arg(fd), number as usize, 0, 0, 0, 0]) }?;
     Ok(())
 }
 
@@ -440,7 +452,7 @@ pub fn entries(directory: impl AsFd, into: &mut [u8]) -> Result<usize> {
 pub fn describe(file: impl AsFd, into: &mut [u8; 144]) -> Result<()> {
     let flags = libc::AT_EMPTY_PATH as usize;
     let args = [fd_arg(file), c"".as_ptr() as usize, into.as_mut_ptr() as usize, flags, 0, 0];
-    // SAFETY: the structure has 144 bytes.
+    // SAFETY: the structure has at most 144 bytes.
     unsafe { call(libc::SYS_newfstatat, args) }?;
     Ok(())
 }

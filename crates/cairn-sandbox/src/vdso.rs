@@ -7,6 +7,7 @@
 //!
 //! ```text
 //!   64-bit    mov eax, N; syscall; ret
+//!   arm64     bti c; mov x8, N; svc 0; ret
 //!   32-bit    mov eax, N; push ebx; mov ebx, [esp+8]; mov ecx, [esp+12]; int 0x80; pop ebx; ret
 //! ```
 //!
@@ -31,6 +32,10 @@ const DT_SYMTAB: u64 = 6;
 /// A function, and its call's number in the 64-bit and in the 32-bit table.
 type Function = (&'static [u8], Option<u32>, Option<u32>);
 
+#[cfg(target_arch = "aarch64")]
+const FUNCTIONS: [Function; 2] =
+    [(b"__kernel_clock_gettime", Some(113), None), (b"__kernel_gettimeofday", Some(169), None)];
+#[cfg(target_arch = "x86_64")]
 const FUNCTIONS: [Function; 4] = [
     (b"__vdso_clock_gettime", Some(228), Some(265)),
     (b"__vdso_clock_gettime64", None, Some(403)),
@@ -153,6 +158,14 @@ impl Object<'_> {
 
 /// Writes the code of a function that makes the call, and gives its length.
 fn stub(wide: bool, call: u32, code: &mut [u8; 18]) -> usize {
+    if cfg!(target_arch = "aarch64") {
+        code[..16].copy_from_slice(
+            [0xd503_245f, 0xd280_0008 | call << 5, 0xd400_0001, 0xd65f_03c0]
+                .map(u32::to_le_bytes)
+                .as_flattened(),
+        );
+        return 16;
+    }
     let rest: &[u8] = if wide {
         &[0x0f, 0x05, 0xc3]
     } else {

@@ -88,6 +88,9 @@ const REFUSED: &[(&str, &str, &str)] = &[
 fn forbidden_calls_fail_and_are_named() {
     let mut rig = Rig::new();
     for (call, errno, named) in REFUSED {
+        if !support::IS_X86 && (call.starts_with("int80") || *named == "iopl") {
+            continue;
+        }
         for uid in [0, 1000] {
             rig.request.uid = uid;
             let ran = rig.inside(call);

@@ -75,8 +75,10 @@ fn the_clock_is_ahead_by_what_the_request_says_for_every_way_to_read_it() {
         let year = years(ahead.into());
         let expected = [year; 6].map(|year| year.to_string()).join(" ");
         assert_eq!(rig.inside("clock").log(), expected);
-        rig.request.argv = vec!["/bin/narrow".into(), "clock".into()];
-        assert_eq!(rig.run().status(), Status::Exit(year as i32), "32-bit");
+        if support::IS_X86 {
+            rig.request.argv = vec!["/bin/narrow".into(), "clock".into()];
+            assert_eq!(rig.run().status(), Status::Exit(year as i32), "32-bit");
+        }
     }
 }
 
@@ -278,6 +280,7 @@ fn mounts_appear_for_the_run_only() {
 }
 
 #[test]
+#[cfg(target_arch = "x86_64")]
 fn programs_of_32_bits_run() {
     let mut rig = Rig::new();
     rig.request.argv = vec!["narrow".into()];

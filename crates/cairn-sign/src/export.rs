@@ -113,8 +113,9 @@ impl<'a> Export<'a> {
             output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
         }
         let mut versions = Vec::new();
-        for (name, version, image) in gate.known_images()? {
-            let verdict = gate.verdict_on(&name, image);
+        let known: Vec<_> = gate.platforms().map(Gate::known_images).collect::<Result<_>>()?;
+        for (name, version, image) in known.into_iter().flatten() {
+            let verdict = gate.verdict_anywhere(&name, image);
             if verdict.status().is_rejected() {
                 output.note(&format!("{name}@{image}: rejected as {}", verdict.status().name()));
             }

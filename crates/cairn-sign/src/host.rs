@@ -3,8 +3,8 @@
 use cairn_trust::statement::Host;
 use std::fs;
 
-/// Facts of this machine; `engine` is what built the image.
-pub fn facts(engine: &str) -> Host {
+/// Facts of this machine; an emulated build names qemu as its CPU.
+pub fn facts(record: &cairn_build::record::BuildRecord) -> Host {
     let cpuinfo = fs::read_to_string("/proc/cpuinfo").unwrap_or_default();
     let release = fs::read_to_string("/etc/os-release").unwrap_or_default();
     let kernel = fs::read_to_string("/proc/sys/kernel/osrelease").unwrap_or_default();
@@ -14,8 +14,8 @@ pub fn facts(engine: &str) -> Host {
         (id, version) => format!("{id}-{version}"),
     };
     Host {
-        engine: engine.split(' ').next().unwrap_or_default().to_owned(),
-        cpu: cpu_vendor(&cpuinfo),
+        engine: record.engine.split(' ').next().unwrap_or_default().to_owned(),
+        cpu: if record.was_emulated() { "qemu".to_owned() } else { cpu_vendor(&cpuinfo) },
         distribution,
         kernel: kernel.trim().split('.').take(2).collect::<Vec<_>>().join("."),
     }

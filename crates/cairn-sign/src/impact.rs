@@ -10,7 +10,7 @@ use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
 use cairn_core::tree::{Configs, Name, Tree};
 use cairn_trust::gate::Gate;
-use cairn_trust::subject::{PLATFORM, Subject};
+use cairn_trust::subject::Subject;
 use cairn_trust::{history, inputs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -37,7 +37,7 @@ pub enum Use {
 pub fn changed(gate: &Gate, tree: &Tree, store: &Store) -> Vec<Name> {
     let released = gate.judge().ok().and_then(|judge| Some((&judge.trust.evidence, judge.last_complete()?)));
     let Some((evidence, snapshot)) = released else { return edited(gate, store) };
-    let listed = |name: &Name| history::listed(snapshot, name, PLATFORM);
+    let listed = |name: &Name| history::listed(snapshot, name, gate.platform().as_str());
     let differs = |subject: &&Subject| {
         let Some(entry) = listed(&subject.name).filter(|entry| entry.definition != subject.definition) else {
             return false;
@@ -99,7 +99,7 @@ pub fn above(gate: &Gate, tree: &Tree, store: &Store, order: &[Name], changed: &
             Use::Contains
         } else {
             let before = released
-                .and_then(|snapshot| history::listed(snapshot, name, PLATFORM))
+                .and_then(|snapshot| history::listed(snapshot, name, gate.platform().as_str()))
                 .map(|entry| &entry.image);
             match gate
                 .recorded()

@@ -8,6 +8,7 @@ mod vote;
 
 use crate::signer::Signer;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::platform::Platform;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
@@ -30,7 +31,7 @@ pub struct Session<'a> {
     pub signed: &'a dyn Fn(&Subject, &str),
     pub gate: &'a Gate,
     /// Inputs that a vote may rest on, as far as they were checked.
-    pub sound_inputs: BTreeSet<Name>,
+    pub sound_inputs: BTreeSet<(Platform, Name)>,
     pub now: i64,
     /// Votes are signed for in-toto, too.
     pub in_toto: bool,

@@ -4,13 +4,12 @@
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::Name;
+use cairn_trust::expiry;
 use cairn_trust::freshness::Candidate;
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::quorum::{CLOCK_SLACK, Question, disputed, open};
 use cairn_trust::statement::{Entry, Named};
-use cairn_trust::subject::PLATFORM;
-use cairn_trust::{expiry, history};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Content {
@@ -31,8 +30,11 @@ impl Content {
             .filter(|one| trust.people.may_object(&one.person, &one.statement))
             .cloned()
             .collect();
-        let current: Vec<Question> =
-            gate.subjects().iter().filter_map(|s| Some(s.question(s.image?, *now))).collect();
+        let current: Vec<Question> = gate
+            .platforms()
+            .flat_map(Gate::subjects)
+            .filter_map(|s| Some(s.question(s.image?, *now)))
+            .collect();
         let defined: BTreeSet<_> = current.iter().map(|question| question.definition).collect();
         // An objection to the version before must outlive its file, too.
         let before = recent
@@ -79,12 +81,16 @@ impl Content {
     }
 }
 
-/// The recorded image of a package and those that snapshots have listed: all, or the one with that digest.
+/// The recorded image of a package and those that snapshots have listed, on every platform: all, or the one with that digest.
 pub fn versions(gate: &Gate, name: &Name, image: Option<Digest>) -> Result<Vec<Entry>> {
     let judge = gate.judge()?;
     let snapshots = judge.history().map_err(doing("read snapshots/"))?.snapshots();
-    let listed = snapshots.filter_map(|snapshot| history::listed(snapshot, name, PLATFORM).cloned());
-    let recorded = gate.subject(name).and_then(|s| Some(judge::entry(&s.question(s.image?, judge.now))));
+    let listed =
+        snapshots.flat_map(|snapshot| &snapshot.entries).filter(|entry| entry.name == name.as_str()).cloned();
+    let recorded = gate
+        .platforms()
+        .filter_map(|gate| gate.subject(name))
+        .filter_map(|s| Some(judge::entry(&s.question(s.image?, judge.now))));
     let wanted = listed.chain(recorded).filter(|entry| image.is_none_or(|image| image == entry.image));
     let by_image: BTreeMap<Digest, Entry> = wanted.map(|entry| (entry.image, entry)).collect();
     if by_image.is_empty() {

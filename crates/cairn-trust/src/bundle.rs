@@ -61,6 +61,11 @@ impl Bundle {
     }
 }
 
+/// What stands in front of a name in [`DROPPED`].
+pub fn dropped_prefix(platform: cairn_core::platform::Platform) -> String {
+    platform.unless_default().map(|platform| format!("{platform} ")).unwrap_or_default()
+}
+
 /// Whether a bundle may hold this path.
 pub(crate) fn is_path(path: &str) -> bool {
     let is_plain = |part: &str| {

@@ -4,28 +4,35 @@ use crate::bundle::{self, Bundle, DROPPED};
 use crate::envelope::MAX_FILE;
 use crate::folder::{self, FolderError, Trust};
 use crate::gate::Gate;
+use crate::history::listed;
 use crate::inputs;
 use crate::judge::Judge;
 use crate::statement::Statement;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
-use cairn_core::graph::definition_list;
-use cairn_core::tree::Tree;
+use cairn_core::platform::Platform;
+use cairn_core::tree::Name;
 
 /// Everything that a client without the tree needs.
-pub fn bundle(gate: &Gate, tree: &Tree) -> Result<Bundle> {
+pub fn bundle(gate: &Gate) -> Result<Bundle> {
     let trust = &gate.judge()?.trust;
     let mut bundle = files(trust).map_err(doing("read the signatures"))?;
     // Snapshots signed by earlier releases did not store these.
-    for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
-        let text = || definition_list(&tree.packages[&subject.name], &subject.needs).into_bytes();
+    for subject in gate.platforms().flat_map(Gate::subjects).filter(|subject| subject.image.is_some()) {
+        let text = || subject.text.as_bytes().to_vec();
         bundle.files.entry(inputs::path(&subject.definition)).or_insert_with(text);
     }
     let signed = trust.signed_packages().map_err(doing("read signatures/"))?;
-    let dropped = signed.iter().filter(|name| !gate.recorded().contains_key(name));
-    bundle
-        .files
-        .insert(DROPPED.to_owned(), dropped.flat_map(|name| format!("{name}\n").into_bytes()).collect());
+    let (last, mut dropped) = (gate.judge()?.last_complete(), String::new());
+    for platform in Platform::ALL {
+        let had = |name: &&Name| {
+            platform == Platform::Amd64
+                || last.is_some_and(|last| listed(last, name, platform.as_str()).is_some())
+        };
+        let gone = signed.iter().filter(had).filter(|name| !gate.on(platform).recorded().contains_key(name));
+        dropped.extend(gone.map(|name| format!("{}{name}\n", bundle::dropped_prefix(platform))));
+    }
+    bundle.files.insert(DROPPED.to_owned(), dropped.into_bytes());
     Ok(bundle)
 }
 

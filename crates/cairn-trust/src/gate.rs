@@ -4,6 +4,7 @@
 //! `--from-layout`, `publish` and `push` need a [`Permit`].
 
 mod older;
+mod platforms;
 mod published;
 
 use crate::folder::{Evidence, FolderError};
@@ -17,6 +18,7 @@ use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
 use cairn_core::digests::Digests;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::platform::Platform;
 use cairn_core::tree::{Name, Tree};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,9 +29,13 @@ use std::rc::Rc;
 pub const NO_SIGNERS: &str = "nobody has signed: this tree has no signers";
 
 /// Judges the images of one tree, each at most once.
+#[derive(Clone)]
 pub struct Gate {
+    platform: Platform,
+    /// The gate of the other platform.
+    other: Option<Box<Gate>>,
     /// An error: the tree has no signers.
-    judge: Result<Judge>,
+    judge: Result<Rc<Judge>>,
     /// In build order.
     subjects: Vec<Subject>,
     places: BTreeMap<Name, usize>,
@@ -45,6 +51,14 @@ pub struct Gate {
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
     whole_snapshots: RefCell<BTreeMap<i64, bool>>,
+}
+
+/// A tree as one platform sees it.
+pub struct Side<'a> {
+    pub tree: &'a Tree,
+    pub digests: &'a Digests,
+    /// A package is no better than the images that it pins.
+    pub pins: BTreeMap<Name, Vec<Pin>>,
 }
 
 /// What a command accepts. None accepts an objection, an expired snapshot or a rollback.
@@ -80,13 +94,13 @@ impl Permit<'_> {
 }
 
 impl Gate {
-    /// Reads the trusted files below `root`, and remembers in `state` what was accepted.
-    pub fn open(root: &Path, tree: &Tree, digests: &Digests, state: &StateFile, now: i64) -> Result<Gate> {
+    /// Reads the trusted files below `root`, and remembers in `state` what was accepted. `sides` are amd64 and arm64.
+    pub fn open(root: &Path, sides: [Side<'_>; 2], state: &StateFile, now: i64) -> Result<Gate> {
         let known = state.read()?;
         let judge = match Judge::open(&Evidence::tree(root), known.root, known.snapshot, now) {
             Ok(judge) => {
                 state.remember(&judge, known)?;
-                Ok(judge)
+                Ok(Rc::new(judge))
             }
             Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
                 Err(Failure::from(&error))
@@ -101,17 +115,39 @@ impl Gate {
             }
             Err(error) => return Err(Failure::from(&error)),
         };
-        let subjects = subject::all(tree, digests)?;
+        let [amd64, arm64] = sides;
+        // A fault in the definitions for arm64 leaves those images without a subject, and amd64's as they are.
+        let (first, second) = (
+            subject::all(amd64.tree, amd64.digests)?,
+            subject::all(arm64.tree, arm64.digests).unwrap_or_default(),
+        );
+        Ok(Gate::pair(Gate::of_tree(judge.clone(), amd64, first), Gate::of_tree(judge, arm64, second)))
+    }
+
+    fn of_tree(
+        judge: Result<Rc<Judge>>,
+        Side { tree, digests, pins }: Side<'_>,
+        subjects: Vec<Subject>,
+    ) -> Gate {
         let names = tree.packages.keys().chain(tree.broken.keys());
         let unrecorded = tree.packages.values().filter_map(|package| {
             let input = package.dependencies().into_iter().find(|input| digests.get(input).is_none())?;
             Some((package.name.clone(), input.clone()))
         });
         let recorded = names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect();
-        Ok(Gate { unrecorded_input: unrecorded.collect(), ..Gate::new(judge, subjects, recorded) })
+        Gate {
+            unrecorded_input: unrecorded.collect(),
+            pins,
+            ..Gate::new(tree.platform, judge, subjects, recorded)
+        }
     }
 
-    fn new(judge: Result<Judge>, subjects: Vec<Subject>, recorded: BTreeMap<Name, Digest>) -> Gate {
+    fn new(
+        platform: Platform,
+        judge: Result<Rc<Judge>>,
+        subjects: Vec<Subject>,
+        recorded: BTreeMap<Name, Digest>,
+    ) -> Gate {
         Gate {
             judge,
             places: subjects.iter().map(|subject| subject.name.clone()).zip(0..).collect(),
@@ -119,6 +155,8 @@ impl Gate {
             recorded,
             unrecorded_input: BTreeMap::new(),
             dropped: None,
+            platform,
+            other: None,
             pins: BTreeMap::new(),
             current: RefCell::default(),
             older: RefCell::default(),
@@ -127,9 +165,11 @@ impl Gate {
         }
     }
 
-    /// The gate in which a package is also no better than the images that it pins.
-    pub fn with_pins(self, pins: BTreeMap<Name, Vec<Pin>>) -> Gate {
-        Gate { pins, current: RefCell::default(), older: RefCell::default(), ..self }
+    /// A recorded package whose definition cannot be read.
+    pub fn unreadable(&self) -> Option<&Name> {
+        self.recorded
+            .keys()
+            .find(|name| self.subject(name).is_none() && !self.unrecorded_input.contains_key(name))
     }
 
     pub fn pins(&self, name: &Name) -> &[Pin] {
@@ -168,7 +208,7 @@ impl Gate {
 
     /// The trusted files. Fails in a tree without signers.
     pub fn judge(&self) -> Result<&Judge> {
-        self.judge.as_ref().map_err(Failure::clone)
+        self.judge.as_deref().map_err(Failure::clone)
     }
 
     /// Every package whose inputs are all recorded, in build order.
@@ -226,7 +266,10 @@ impl Gate {
             return self.judge_unlisted(name);
         }
         let Some(image) = self.recorded.get(name) else {
-            return Verdict::new(Status::Refused, ["digests/ records no image for it".to_owned()]);
+            return Verdict::new(
+                Status::Refused,
+                [format!("{}/ records no image for it", self.platform.digests())],
+            );
         };
         let Some(subject) = self.subject(name) else {
             let why = match self.unrecorded_input.get(name) {
@@ -246,6 +289,7 @@ impl Gate {
             self.check_past(judge, &question, &mut verdict);
         }
         self.inherit_from_pins(&mut verdict, name, None);
+        self.inherit_from_amd64(&mut verdict, &subject.text);
         inherit_worst(&mut verdict, &subject.needs, |name, _| self.verdict(name));
         // A tree's definitions name the recorded images by construction. A publisher's need not.
         let is_other = |(name, image): &(&Name, &Digest)| {

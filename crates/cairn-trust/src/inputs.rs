@@ -27,6 +27,15 @@ pub fn packages(text: &str) -> BTreeMap<Name, Digest> {
     text.lines().filter_map(package).collect()
 }
 
+/// The amd64 packages that the text of a definition for another platform names.
+pub fn cross_packages(text: &str) -> BTreeMap<Name, Digest> {
+    let input = |line: &str| {
+        let (name, rest) = line.strip_prefix("image ")?.split_once('@')?;
+        Some((cairn_core::platform::cross_package(name)?, rest.split_once(' ')?.1.parse().ok()?))
+    };
+    text.lines().filter_map(input).collect()
+}
+
 /// The inputs whose images differ, if the two texts differ in nothing else.
 pub fn only_changed(old: &str, new: &str) -> Option<Vec<Name>> {
     if old.lines().count() != new.lines().count() {

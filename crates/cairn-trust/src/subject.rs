@@ -6,12 +6,11 @@ use cairn_core::digests::Digests;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::graph;
 use cairn_core::layout;
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use std::collections::BTreeMap;
-
-/// The only platform that this tree builds for today.
-pub const PLATFORM: &str = "linux/amd64";
+use std::sync::Arc;
 
 /// One package of the tree, with the image that `digests/` records for it.
 #[derive(Debug, Clone)]
@@ -23,6 +22,9 @@ pub struct Subject {
     pub image: Option<Digest>,
     /// The images that its definition digest names.
     pub needs: BTreeMap<Name, Digest>,
+    pub platform: Platform,
+    /// What the definition digest is the hash of.
+    pub text: Arc<str>,
 }
 
 impl Subject {
@@ -33,7 +35,7 @@ impl Subject {
             version: self.version.clone(),
             definition: self.definition,
             image,
-            platform: PLATFORM.to_owned(),
+            platform: self.platform.to_string(),
             now,
             named: Vec::new(),
         }
@@ -50,8 +52,11 @@ pub fn all(tree: &Tree, digests: &Digests) -> Result<Vec<Subject>> {
     for node in order {
         let Some(needs) = images(digests, &node.needs) else { continue };
         let entry = digests.get(&node.name);
+        let text = graph::definition_list(&tree.packages[&node.name], &needs);
         subjects.push(Subject {
-            definition: graph::definition_digest(&tree.packages[&node.name], &needs),
+            definition: Digest::of(text.as_bytes()),
+            text: text.into(),
+            platform: tree.platform,
             // digests/ writes an absent version as `-`.
             version: entry.map(|e| e.version.clone()).filter(|v| v != "-").unwrap_or_default(),
             image: entry.map(|e| e.image),

@@ -6,10 +6,12 @@ use crate::error::{Failure, Result, doing};
 use crate::output::Output;
 use crate::project::Project;
 use crate::sources;
-use cairn_app::publishers::{self, Download, Publishers};
+use cairn_app::publishers::{Download, Publishers};
 use cairn_app::settings::Settings;
-use cairn_app::{images, load, locks};
+use cairn_app::{images, load, locks, verdicts};
+use cairn_core::digest::Digest;
 use cairn_core::graph;
+use cairn_core::platform::cross_package;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, StatCache, Tree};
 use cairn_packaging::Context;
@@ -27,6 +29,7 @@ pub fn tree(project: &Project, application: &Application, cache: &StatCache) -> 
         Ok((name.to_owned(), image.trim_start_matches("docker-image://").to_owned()))
     };
     let options = load::Options {
+        platform: project.platform,
         file: application.dockerfile.file.clone(),
         target: application.dockerfile.target.clone(),
         args: application.dockerfile.args().collect(),
@@ -65,6 +68,7 @@ pub fn publishers<'a>(
         mirrors: client::places(site, &[]),
         download,
         now: client::now()?,
+        platform: global.platform,
         report: output,
     })
 }
@@ -85,13 +89,13 @@ pub fn fetch_pins(
     let download = if offline { Download::Never } else { Download::IfPossible };
     let (from, settings) =
         (publishers(global, store, &Site::default(), download, &output)?, settings(&project)?);
-    for pin in from.judge(&settings, packages())?.values().flatten() {
-        publishers::admit(pin, &settings, &output)?;
+    for pin in verdicts::judge(&from, &settings, packages())?.values().flatten() {
+        verdicts::admit(pin, &settings, &output)?;
     }
     let context =
         Context { root: &project.root, tree, store, fetcher: &sources::fetcher(&project)?, report: &output };
     for package in packages() {
-        for (name, pin) in package.pins() {
+        for (name, pin) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
             match package.is_lock(name) {
                 true => locks::fetch(&context, package, name, offline)?,
                 false => drop(images::fetch(&from, name, pin)?),
@@ -99,4 +103,17 @@ pub fn fetch_pins(
         }
     }
     Ok(())
+}
+
+/// Fetches one image by its digest.
+pub fn fetch_image(
+    global: &Global,
+    store: &Store,
+    name: &str,
+    image: Digest,
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    let download = if offline { Download::Never } else { Download::IfPossible };
+    images::fetch(&publishers(global, store, &Site::default(), download, &output)?, name, image).map(drop)
 }

@@ -10,6 +10,7 @@ pub use options::*;
 pub use people::*;
 pub use tree::*;
 
+use cairn_core::platform::Platform;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
@@ -82,6 +83,9 @@ pub struct Global {
     /// The store of everything built [default: $CAIRN_HOME, or ~/.cache/cairn]
     #[arg(long, global = true, value_name = "DIR")]
     pub home: Option<PathBuf>,
+    /// The platform of the images: linux/amd64 or linux/arm64
+    #[arg(long, global = true, value_name = "PLATFORM", default_value_t = Platform::NATIVE)]
+    pub platform: Platform,
     /// Print JSON, one value per line (docs/using.md)
     #[arg(long, global = true)]
     pub json: bool,
@@ -97,6 +101,13 @@ pub struct Global {
     /// This is the second build of `reproduce`, which is given all that it needs and reads no cairn.toml.
     #[arg(skip)]
     pub is_second_build: bool,
+}
+
+impl Global {
+    /// The same options for another platform.
+    pub fn on(&self, platform: Platform) -> Global {
+        Global { platform, ..self.clone() }
+    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

@@ -3,6 +3,7 @@
 pub use cairn_core::failure::{Failure, Kind, Result, doing};
 
 use crate::output::print_json;
+use cairn_core::platform::Platform;
 use std::io;
 use std::process::ExitCode;
 
@@ -26,4 +27,21 @@ pub fn printing<E: std::error::Error + 'static>(error: E) -> Failure {
         next = error.source();
     }
     doing("write to standard output")(error)
+}
+
+/// What a suggested command needs to be about the same platform.
+pub fn platform_option(platform: Platform) -> String {
+    if platform == Platform::NATIVE { String::new() } else { format!("--platform {platform} ") }
+}
+
+/// Makes the commands in hints about the same platform.
+pub fn on_platform(mut failure: Failure, platform: Platform) -> Failure {
+    let line = |line: &str| match line.strip_prefix("cairn ").filter(|rest| !rest.contains("--platform")) {
+        Some(rest) => format!("cairn {}{rest}", platform_option(platform)),
+        None => line.to_owned(),
+    };
+    for hint in &mut failure.hints {
+        *hint = hint.lines().map(line).collect::<Vec<_>>().join("\n");
+    }
+    failure
 }

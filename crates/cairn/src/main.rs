@@ -84,6 +84,8 @@ fn main() -> ExitCode {
             }
             code
         }
-        Err(failure) => error::report(&failure, output.json, output.colours),
+        Err(failure) => {
+            error::report(&error::on_platform(failure, cli.global.platform), output.json, output.colours)
+        }
     }
 }

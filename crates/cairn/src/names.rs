@@ -18,7 +18,10 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
     if let Some(name) = from_path(text) {
         return if has(&name) { Ok(name) } else { Err(unknown(tree, name.as_str())) };
     }
-    among(tree.packages.keys().chain(tree.broken.keys()), text)?.ok_or_else(|| unknown(tree, text))
+    match among(tree.packages.keys().chain(tree.broken.keys()).chain(&tree.unported), text)? {
+        Some(name) if has(&name) => Ok(name),
+        found => Err(unknown(tree, found.as_ref().map_or(text, Name::as_str))),
+    }
 }
 
 /// The one of these packages that a whole, flat or short name means.
@@ -43,6 +46,10 @@ pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Res
 
 /// The failure for a name that no package has.
 pub fn unknown(tree: &Tree, text: &str) -> Failure {
+    if let Ok(Some(name)) = among(tree.unported.iter(), text) {
+        return Failure::usage(format!("{name} is not ported to {}", tree.platform))
+            .hint(format!("to try it, add it to {}", cairn_core::tree::PORTED));
+    }
     let failure = Failure::usage(format!("there is no package {text}"));
     let near: Vec<&str> = if text.contains('/') {
         tree.nearest(text).into_iter().map(Name::as_str).collect()

@@ -2,6 +2,7 @@
 
 use crate::args::{Application, Global};
 use crate::error::{Failure, Result, doing};
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::application::is_tree;
 use std::path::{Path, PathBuf};
@@ -10,6 +11,7 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Clone)]
 pub struct Project {
     pub root: PathBuf,
+    pub platform: Platform,
     pub application: Option<Application>,
     pub ignores_settings: bool,
 }
@@ -20,7 +22,7 @@ impl Project {
         let root = application
             .as_ref()
             .map_or_else(|| Project::tree(global), |application| Ok(application.dir.clone()))?;
-        Ok(Project { root, application, ignores_settings: global.is_second_build })
+        Ok(Project { root, platform: global.platform, application, ignores_settings: global.is_second_build })
     }
 
     /// `--tree`, or the nearest folder upwards that has `packages/`, or the tree that this
@@ -56,7 +58,7 @@ impl Project {
     }
 
     pub fn digests(&self) -> PathBuf {
-        self.root.join("digests")
+        self.root.join(self.platform.digests())
     }
 
     /// How long packages take: only for estimates.

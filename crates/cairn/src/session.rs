@@ -1,5 +1,7 @@
 //! What most commands begin with: the tree, the engine on it, and the packages that were named.
 
+pub mod cross;
+
 use crate::application;
 use crate::args::{Application, EngineName, Global, How, Names};
 use crate::error::{Failure, Result};
@@ -12,7 +14,7 @@ use cairn_build::{Built, Engine, Event, Options};
 use cairn_core::graph;
 use cairn_core::store::Store;
 use cairn_core::tree::{self, Name, Package, StatCache, Tree};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::SystemTime;
 
@@ -36,6 +38,7 @@ pub fn engine_on(
     let dockerfile = project.application.as_ref().map(|chosen| chosen.dockerfile.clone()).unwrap_or_default();
     let options = Options {
         network: dockerfile.allow_network,
+        twins: cross::twins(global, how, output)?,
         proxies: dockerfile.proxies(),
         jobs: how.jobs.map_or_else(default_jobs, |jobs| jobs.into()),
         circumstances,
@@ -95,8 +98,7 @@ pub fn tree(project: &Project, store: &Store) -> Result<Tree> {
 fn load(project: &Project, cache: &StatCache) -> Result<Tree> {
     let mut tree = match &project.application {
         Some(chosen) => application::tree(project, chosen, cache)?,
-        None => Tree::load_with(&project.packages(), BTreeMap::new(), cache)
-            .map_err(|e| Failure::failed("the package tree cannot be read").because(&e))?,
+        None => Tree::load_for(&project.root, project.platform, cache)?,
     };
     application::bind_publishers(project, &mut tree)?;
     Ok(tree)
@@ -111,10 +113,9 @@ pub fn fetch_pins(
     offline: bool,
     output: Output,
 ) -> Result<()> {
-    let has_pins = tree
-        .packages
-        .values()
-        .any(|package| package.application.is_some() || package.pins().next().is_some());
+    let has_pins = tree.packages.values().any(|package| {
+        package.application.is_some() || package.pins().count() > package.cross_inputs().count()
+    });
     if has_pins && !global.is_second_build {
         application::fetch_pins(global, store, tree, targets, offline, output)?;
     }
@@ -200,6 +201,27 @@ pub fn unfinished(global: &Global, engine: &Engine, targets: &[Name]) -> Result<
     Ok((names, tasks))
 }
 
+/// Gets the images that `targets` need and that this engine does not build.
+pub fn provide_images(
+    global: &Global,
+    engine: &Engine,
+    targets: &[Name],
+    offline: bool,
+    output: Output,
+) -> Result<()> {
+    if engine.tree.platform.unless_default().is_some() {
+        let left = engine.unfinished(targets).map_err(|e| failure(&e))?;
+        cross::provide(
+            global,
+            &engine.store,
+            &cross::missing(&engine.store, &engine.tree, &left),
+            offline,
+            output,
+        )?;
+    }
+    fetch_pins(global, &engine.store, &engine.tree, targets, offline, output)
+}
+
 /// Downloads all sources before hours of compiling.
 pub fn fetch(
     global: &Global,
@@ -208,7 +230,7 @@ pub fn fetch(
     offline: bool,
     output: Output,
 ) -> Result<()> {
-    fetch_pins(global, &engine.store, &engine.tree, targets, offline, output)?;
+    provide_images(global, engine, targets, offline, output)?;
     let left = lacking_sources(engine, targets)?;
     download(global, engine, &left, offline, output).inspect_err(|_| {
         let lacks = |package: &&&Package| {
@@ -228,7 +250,7 @@ pub fn try_fetch(
     offline: bool,
     output: Output,
 ) -> Result<()> {
-    fetch_pins(global, &engine.store, &engine.tree, targets, offline, output)?;
+    provide_images(global, engine, targets, offline, output)?;
     if let Err(failure) = download(global, engine, &lacking_sources(engine, targets)?, offline, output) {
         output.note(&failure.line());
     }

@@ -20,7 +20,7 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
         if let Some(place) = python::other_place(package) {
             return Err(Error::Elsewhere(format!("{name} ({place})")).into());
         }
-        files.extend(usable(name, python::files(package, lock.get("metadata")))?);
+        files.extend(usable(context, name, python::files(package, lock.get("metadata")))?);
     }
     // uv lists what the project needs directly; the other formats mark each package.
     let is_main = |package: &&Value| {
@@ -72,18 +72,24 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
                 .ok_or(format!("the index has no file of {name} with {hash}"))?;
             Ok((file.as_str(), Some(Hash::Sha256(*hash))))
         };
-        files.extend(usable(name, hashes.iter().map(named).collect::<Attempt<_>>()?)?);
+        files.extend(usable(context, name, hashes.iter().map(named).collect::<Attempt<_>>()?)?);
         requirements.push(requirement.to_owned());
     }
     finish(context, layer, &files, requirements)
 }
 
 /// A wheel without compiled code; otherwise the source archive and the wheels for musl.
-fn usable(name: &str, mut files: Vec<(&str, Option<Hash>)>) -> Result<Vec<Locked>, Error> {
+fn usable(
+    context: &Context<'_>,
+    name: &str,
+    mut files: Vec<(&str, Option<Hash>)>,
+) -> Result<Vec<Locked>, Error> {
     let is_pure = |file: &str| file.ends_with("-none-any.whl");
     let has_pure = files.iter().any(|(file, _)| is_pure(file));
-    let is_ours =
-        |file: &str| !file.ends_with(".whl") || file.contains("musllinux") && file.ends_with("x86_64.whl");
+    let is_ours = |file: &str| {
+        !file.ends_with(".whl")
+            || file.contains("musllinux") && file.contains(context.tree.platform.machine())
+    };
     files.retain(|(file, _)| if has_pure { is_pure(file) } else { is_ours(file) });
     let locked = |(file, hash): (&str, Option<Hash>)| {
         Ok(Locked {

@@ -13,6 +13,7 @@ use std::time::Duration;
 
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 
 /// The part of `plain/` that runs an engine.
@@ -90,11 +91,11 @@ fn wait_for_daemon() -> io::Result<UnixDatagram> {
 }
 
 /// A directory that holds the scripts and everything that they need for one package.
-pub struct Script(PathBuf);
+pub struct Script(PathBuf, Platform);
 
 impl Script {
     /// Creates the directory below `tmp`.
-    pub fn new(tmp: &Path) -> io::Result<Self> {
+    pub fn new(tmp: &Path, platform: Platform) -> io::Result<Self> {
         let root = std::path::absolute(tmp)?.join("plain-build");
         for directory in ["plain", "sources"] {
             fs::create_dir_all(root.join(directory))?;
@@ -102,7 +103,7 @@ impl Script {
         for (name, text) in FILES {
             fs::write(root.join("plain").join(name), text)?;
         }
-        Ok(Self(root))
+        Ok(Self(root, platform))
     }
 
     /// Where the package's own files go.
@@ -159,7 +160,7 @@ impl Script {
 
     fn command(&self, script: &str) -> Command {
         let mut command = Command::new("sh");
-        command.arg(self.0.join("plain").join(script)).stdin(Stdio::null());
+        command.arg(self.0.join("plain").join(script)).env("PLATFORM", self.1.as_str()).stdin(Stdio::null());
         command
     }
 }

@@ -93,7 +93,7 @@ impl Package<'_> {
             ImageRef::Digest { digest, .. } => Some(*digest),
         };
         let image = |image: &ImageRef| Some((digest(image)?, self.image(image).ok()?));
-        let mut logs = Logs::new(&self.engine.store.logs(), self.name);
+        let mut logs = Logs::new(&self.engine.store.logs(), &self.source.log_name());
         let text = format!("{} build", engine.name());
         let (mut entry, _) = logs.start(self.name.as_str(), &text)?;
         self.tell(&Event::Log { package: self.name.clone(), path: entry.path.clone() });
@@ -139,6 +139,9 @@ impl Package<'_> {
     ) -> BuildRecord {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         let mut host = host_facts(self.engine.trees.ownership(), self.engine.options.circumstances.cpus);
+        if self.engine.is_emulating() {
+            host.push((super::record::EMULATOR.to_owned(), crate::emulator::NAME.to_owned()));
+        }
         if self.engine.options.network {
             host.push((super::record::NETWORK.to_owned(), "allowed".to_owned()));
         }

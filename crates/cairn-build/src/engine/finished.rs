@@ -10,7 +10,7 @@ use cairn_core::tree::Name;
 
 use super::pulled::{self, Alone};
 use super::schedule::Task;
-use super::{Built, Engine, estimate_key, order};
+use super::{Built, Engine, order};
 use crate::chain::Trees;
 use crate::error::Error;
 use crate::record::{BuildRecord, Origin};
@@ -80,7 +80,7 @@ impl Engine {
     pub fn roots(&self) -> Result<Vec<Digest>, Error> {
         let sound: Vec<Name> = order::sound(&self.tree).into_iter().cloned().collect();
         let order = graph::order(&self.tree, &sound)?;
-        let mut roots = Vec::new();
+        let mut roots = vec![crate::emulator::checksum(), crate::emulator::tree()];
         let mut finished: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
         let alone = self.alone()?;
         if !alone.is_empty() {
@@ -90,8 +90,10 @@ impl Engine {
             let source = &self.tree.packages[&node.name];
             roots.extend(source.needs.sources.keys());
             roots.extend(source.needs.sources.keys().map(crate::sources::scan_key));
-            roots.extend(source.pins().flat_map(|(_, pin)| [pin, crate::pinned::key(&pin)]));
-            roots.push(estimate_key(node.name.as_str()));
+            roots.extend(
+                source.pins().flat_map(|(_, pin)| [pin, crate::pinned::key(&pin, self.tree.platform)]),
+            );
+            roots.push(self.estimate_key(node.name.as_str()));
             let mut built = None;
             if let Some(Alone { key, record }) = alone.get(&node.name) {
                 roots.push(*key);

@@ -23,7 +23,7 @@ pub(super) fn remember(package: &Package<'_>, steps: &[Digest]) -> Result<(), Er
     let (store, source) = (&package.engine.store, package.source);
     let mut roots = vec![BuildRecord::key(&package.definition)];
     roots.extend(steps.iter().chain(source.needs.sources.keys()));
-    roots.extend(source.pins().flat_map(|(_, pin)| [pin, pinned::key(&pin)]));
+    roots.extend(source.pins().flat_map(|(_, pin)| [pin, pinned::key(&pin, source.platform())]));
     for image in source.needs.images.keys() {
         roots.extend(package.image(image)?.layers.iter().map(|layer| Trees::layer_key(&layer.digest)));
     }

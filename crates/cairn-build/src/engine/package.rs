@@ -125,7 +125,22 @@ impl Package<'_> {
             configs.insert(image.clone(), self.image(image)?.config.clone());
         }
         let base = |image: &ImageRef| configs.get(image).cloned();
-        plan::plan(&self.source.recipe, target, &self.source.args, &base).map_err(recipe)
+        let plan = plan::plan(&self.source.recipe, target, &self.source.args, &base).map_err(recipe)?;
+        // A stage that only names an image, to copy from, may be for any platform.
+        let platform = self.source.platform();
+        for (place, stage) in plan.stages.iter().enumerate() {
+            let is_used = !stage.steps.is_empty() || place + 1 == plan.stages.len();
+            if is_used && stage.config.architecture != platform.architecture() {
+                let image = self.source.recipe.stages[stage.index].base.text.clone();
+                return Err(Error::Platform {
+                    package: self.name.clone(),
+                    image,
+                    architecture: stage.config.architecture.clone(),
+                    platform,
+                });
+            }
+        }
+        Ok(plan)
     }
 
     /// An image that this package is built from.
@@ -133,7 +148,8 @@ impl Package<'_> {
         let digest = match wanted {
             ImageRef::Package(name) => self.needs.get(name).map(|built| built.record.image),
             ImageRef::Digest { digest, .. } => {
-                crate::pinned::find(&self.engine.store, digest).map(|image| image.manifest)
+                crate::pinned::find(&self.engine.store, digest, self.source.platform())
+                    .map(|image| image.manifest)
             }
         };
         let missing = || Error::NoImage { package: self.name.clone(), image: wanted.clone() };

@@ -15,6 +15,8 @@ use crate::owner::Ownership;
 
 /// The fact of a build with `--allow-network`.
 pub(super) const NETWORK: &str = "network";
+/// The fact of a build for another platform than the machine's.
+pub(super) const EMULATOR: &str = "emulator";
 
 /// Where the image came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -119,6 +121,10 @@ impl BuildRecord {
     /// Whether RUN lines were allowed a network.
     pub fn had_network(&self) -> bool {
         self.host.iter().any(|(key, _)| key == NETWORK)
+    }
+
+    pub fn was_emulated(&self) -> bool {
+        self.host.iter().any(|(key, _)| key == EMULATOR)
     }
 
     /// The record as JSON.

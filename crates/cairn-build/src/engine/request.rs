@@ -14,6 +14,7 @@ use std::path::PathBuf;
 
 use cairn_core::digest::Digest;
 use cairn_core::plan::InlineFile;
+use cairn_core::platform::Platform;
 use cairn_sandbox as sandbox;
 
 use crate::chain::{Chain, Trees};
@@ -49,6 +50,7 @@ pub struct Request {
     pub is_application: bool,
     /// It can reach other hosts.
     pub network: bool,
+    pub platform: Platform,
 }
 
 /// What is mounted.
@@ -105,11 +107,18 @@ pub struct Circumstances {
     pub conditions: sandbox::Conditions,
     /// Ceilings.
     pub limits: sandbox::Limits,
+    /// The model that an emulator shows.
+    pub emulated_cpu: &'static str,
 }
 
 impl Default for Circumstances {
     fn default() -> Self {
-        Self { cpus: 1, conditions: sandbox::Conditions::default(), limits: sandbox::Limits::default() }
+        Self {
+            cpus: 1,
+            emulated_cpu: crate::emulator::CPU,
+            conditions: sandbox::Conditions::default(),
+            limits: sandbox::Limits::default(),
+        }
     }
 }
 
@@ -143,7 +152,8 @@ impl Request {
             .list(&self.files, |key, file| {
                 key.text(&file.name).bytes(&file.data);
             })
-            .number(self.layer.into());
+            .number(self.layer.into())
+            .platform(self.platform);
         if self.is_application {
             key.text("application").number(self.network.into());
         }
@@ -198,6 +208,7 @@ impl Request {
             mounts,
             cpus: circumstances.cpus,
             network: self.network,
+            emulation: None,
             fixed_locale: !self.is_application,
             limits: circumstances.limits.clone(),
             log: Some(places.log),
@@ -253,6 +264,7 @@ mod tests {
             layer: false,
             is_application: false,
             network: false,
+            platform: Platform::Amd64,
         }
     }
 

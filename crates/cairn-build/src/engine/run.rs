@@ -95,6 +95,7 @@ impl Build<'_> {
             layer: at.output != Output::Tree,
             is_application: self.package.source.application.is_some(),
             network,
+            platform: self.package.engine.tree.platform,
         })
     }
 
@@ -183,10 +184,12 @@ impl Build<'_> {
         let mut to_run = request.to_sandbox(&engine.trees, places, &engine.circumstances());
         // gcc 3.4.6's libstdc++.a has its members in the order in which `find` lists them, and the recorded
         // chain was built on ext4. Another order needs every digest of the chain anew.
-        to_run.conditions.disk_order = self.package.name.group() == BOOTSTRAP;
-        if ownership == Ownership::Logical {
+        to_run.conditions.disk_order =
+            self.package.name.group() == BOOTSTRAP && request.platform.unless_default().is_none();
+        if ownership == Ownership::Logical || engine.is_emulating() && request.uid == 0 {
             to_run.below = ownership::below(&engine.store, &request.chain, below, request.uid)?;
         }
+        engine.emulate(self.package.name, &mut to_run)?;
         let outcome = cairn_sandbox::run(&to_run);
         self.logs.end(&mut entry, outcome.as_ref().is_ok_and(|outcome| outcome.succeeded()))?;
         let outcome = outcome?;

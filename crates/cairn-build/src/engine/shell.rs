@@ -127,6 +127,7 @@ impl Shell<'_> {
             layer: false,
             is_application: self.engine.tree.packages[&self.name].application.is_some(),
             network: self.engine.options.network,
+            platform: self.engine.tree.platform,
         };
         let tmp = self.engine.store.tmp_dir()?;
         let [upper, work] = ["tree", "work"].map(|name| tmp.path().join(name));
@@ -141,6 +142,7 @@ impl Shell<'_> {
         let places = Places { upper, work, scratch: Vec::new(), log };
         let circumstances = &self.engine.options.circumstances;
         let mut request = request.to_sandbox(trees, places, circumstances);
+        self.engine.emulate(&self.name, &mut request)?;
         if terminal.is_some() {
             request.log = None;
             request.terminal = terminal;

@@ -10,7 +10,7 @@ use cairn_core::tree::{FileKind, Name};
 use super::order::BOOTSTRAP;
 use super::package::Package;
 use super::schedule::{self, OnFailure, Task};
-use super::{Built, Engine, estimate_key, order};
+use super::{Built, Engine, order};
 use crate::error::{Difference, Error};
 use crate::progress::Event;
 use crate::record::Origin;
@@ -170,6 +170,7 @@ impl Engine {
             name: names[place].clone(),
             expected,
             got: built.record.image,
+            platform: self.tree.platform,
             stopped: if names[place].group() == BOOTSTRAP {
                 order::above(tasks, place).map(|place| names[place].clone()).collect()
             } else {
@@ -202,7 +203,11 @@ impl Engine {
             digests.set(record.name.clone(), Entry { image: record.image, version });
             groups.push(record.name.group().to_owned());
         }
-        digests.retain(|name| self.tree.packages.contains_key(name) || self.tree.broken.contains_key(name));
+        digests.retain(|name| {
+            self.tree.packages.contains_key(name)
+                || self.tree.broken.contains_key(name)
+                || self.tree.unported.contains(name)
+        });
         groups.sort();
         groups.dedup();
         for group in groups {
@@ -235,6 +240,6 @@ impl Engine {
     /// Keeps how long `what` takes from nothing, as an estimate for the next time.
     pub(super) fn remember(&self, what: &str, seconds: f64) {
         // Only an estimate: without it the time left is not shown.
-        let _ = self.store.put_step(&estimate_key(what), seconds.to_string().as_bytes());
+        let _ = self.store.put_step(&self.estimate_key(what), seconds.to_string().as_bytes());
     }
 }

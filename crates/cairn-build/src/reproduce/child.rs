@@ -65,6 +65,7 @@ impl<'a> Child<'a> {
             format!("--jobs={}", engine.options.jobs),
             format!("--cpus={}", engine.options.circumstances.cpus),
             format!("--engine={}", foreign.map_or("embedded", Foreign::name)),
+            format!("--platform={}", engine.tree.platform),
             "--offline".to_owned(),
             "--uncompared".to_owned(),
         ];

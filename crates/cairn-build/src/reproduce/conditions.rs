@@ -50,6 +50,7 @@ pub fn other(ours: &Circumstances, same: &[Same]) -> Circumstances {
         conditions.old_kernel_name = !ours.conditions.old_kernel_name;
     }
     if differs(Same::Cpus) {
+        theirs.emulated_cpu = crate::emulator::OTHER_CPU;
         theirs.cpus = if ours.cpus == 1 { 3 } else { 1 };
     }
     theirs

@@ -4,6 +4,7 @@
 
 use super::Same;
 use crate::Engine;
+use cairn_core::digests::{Digests, Entry};
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::remove_all;
 use cairn_core::tree::{Name, Package};
@@ -60,6 +61,7 @@ impl Elsewhere {
             let above = to.ancestors().skip(1).take_while(|folder| **folder != root);
             above.into_iter().try_for_each(|folder| set_mode(folder, 0o755)).map_err(failed())?;
         }
+        elsewhere.record_cross_inputs(engine, names)?;
         if user.is_some() {
             let tool = std::env::current_exe().map_err(doing("find this program"))?;
             fs::copy(tool, elsewhere.root.join("cairn")).map_err(failed())?;
@@ -78,6 +80,20 @@ impl Elsewhere {
         ] {
             fs::write(&path, text)?;
             set_mode(&path, 0o644)?;
+        }
+        Ok(())
+    }
+
+    /// A build for another platform finds its amd64 inputs in `digests/`.
+    fn record_cross_inputs(&self, engine: &Engine, names: &[Name]) -> Result<()> {
+        let (dir, writing) = (self.tree().join("digests"), "write the digests for the second build");
+        for (name, image) in names.iter().flat_map(|name| engine.tree.packages[name].cross_inputs()) {
+            let mut digests = Digests::load(&dir).map_err(doing(writing))?;
+            digests.set(name.clone(), Entry { image, version: "-".to_owned() });
+            digests.save(name.group()).map_err(doing(writing))?;
+            set_mode(&dir, 0o755)
+                .and(set_mode(&dir.join(format!("{}.txt", name.group())), 0o644))
+                .map_err(doing(writing))?;
         }
         Ok(())
     }

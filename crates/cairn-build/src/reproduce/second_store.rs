@@ -42,14 +42,17 @@ impl Engine {
         stand_alone(&store, &self.tree, &records.iter().collect::<Vec<_>>())?;
         for name in names {
             for (_, pin) in self.tree.packages[name].pins() {
-                if let Some(image) = pinned::find(&self.store, &pin) {
+                if let Some(image) = pinned::find(&self.store, &pin, self.tree.platform) {
                     copy_image(&self.store, &store, &image)?;
-                    pinned::record(&store, &pin, &image.manifest)?;
+                    pinned::record(&store, &pin, self.tree.platform, &image.manifest)?;
                 }
             }
             for source in self.tree.packages[name].needs.sources.keys() {
                 copy_source(&self.store, &store, source)?;
             }
+        }
+        if self.is_emulating() {
+            copy_source(&self.store, &store, &crate::emulator::checksum())?;
         }
         store.sync()?;
         drop(store);

@@ -5,6 +5,7 @@
 //! ```text
 //! cairn definition 1
 //! package core/zlib
+//! platform linux/arm64                     unless it is amd64
 //! arg NAME LENGTH                          only if one was given; then VALUE and a
 //! VALUE                                    line feed
 //! recipe sha256:… Containerfile            its content
@@ -28,6 +29,7 @@ use std::fmt::Write;
 
 use crate::digest::Digest;
 use crate::plan::{DEBIAN_MIRROR, ImageRef};
+use crate::platform::{ARGUMENT, CROSS};
 use crate::tree::{FileKind, Name, Package, RECIPE};
 
 /// The digest of the definition, given the images of all its dependencies.
@@ -42,7 +44,12 @@ pub fn definition_digest(package: &Package, dependencies: &BTreeMap<Name, Digest
 /// The text that [`definition_digest`] hashes.
 pub fn definition_list(package: &Package, dependencies: &BTreeMap<Name, Digest>) -> String {
     let mut text = format!("cairn definition 1\npackage {}\n", package.name);
-    let counts = |name: &str| !matches!(name, DEBIAN_MIRROR | "SOURCE_DATE_EPOCH");
+    if let Some(platform) = package.platform().unless_default() {
+        line(&mut text, format_args!("platform {platform}"));
+    }
+    let counts = |name: &str| {
+        !matches!(name, DEBIAN_MIRROR | "SOURCE_DATE_EPOCH" | ARGUMENT) && !name.starts_with(CROSS)
+    };
     for (name, value) in package.args.iter().filter(|(name, _)| counts(name)) {
         line(&mut text, format_args!("arg {name} {}\n{value}", value.len()));
     }

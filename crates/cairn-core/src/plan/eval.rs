@@ -18,13 +18,14 @@ use super::quote::{go_set, plain_list, quoted_list};
 use super::stages::{Origin, Stages};
 use super::state::State;
 use super::{
-    Base, CopyFrom, DEBIAN_MIRROR, Fetch, ImageRef, MountKind, Op, PLATFORM, Plan, PlannedStage, Registry,
-    SourceUrl, Step, ports, signal,
+    Base, CopyFrom, DEBIAN_MIRROR, Fetch, ImageRef, MountKind, Op, Plan, PlannedStage, Registry, SourceUrl,
+    Step, ports, signal,
 };
 use crate::containerfile::{Arg, Command, Error, Instruction, Kind, Pair, Recipe, Span, Word};
 use crate::digest::Digest;
 use crate::image::{Config, DEFAULT_PATH, History};
 use crate::path;
+use crate::platform::Platform;
 use run::with_shell;
 
 /// No value of a variable is longer, in bytes. Linux hands no program more than 128 KiB.
@@ -45,7 +46,7 @@ pub fn plan(
     let stages = Stages::new(recipe);
     let target = find_target(recipe, &stages, target)?;
     let globals = globals(&expander, args)?;
-    let needed = stages.needed(&expander, &globals, target)?;
+    let needed = stages.needed(&expander, &globals, args, target)?;
     let places = needed.iter().enumerate().map(|(place, (index, _))| (*index, place)).collect();
     let mut planner = Planner { recipe, expander, stages, args, globals, places, states: Vec::new() };
     let mut planned = Vec::new();
@@ -161,10 +162,16 @@ fn find_target(recipe: &Recipe, stages: &Stages<'_>, target: Option<&str>) -> Re
 /// Predefined arguments, then those in front of the first `FROM`.
 fn globals(expander: &Expander<'_>, args: &BTreeMap<String, String>) -> Result<Env, Error> {
     let mut env = Env::default();
+    // An emulated build must see what a native one sees, so both sides are the target.
+    let platform = Platform::of(args);
     for side in ["BUILD", "TARGET"] {
-        for (what, value) in
-            [("PLATFORM", PLATFORM), ("OS", "linux"), ("OSVERSION", ""), ("ARCH", "amd64"), ("VARIANT", "")]
-        {
+        for (what, value) in [
+            ("PLATFORM", platform.as_str()),
+            ("OS", "linux"),
+            ("OSVERSION", ""),
+            ("ARCH", platform.architecture()),
+            ("VARIANT", ""),
+        ] {
             env.set(&format!("{side}{what}"), value);
         }
     }
@@ -244,7 +251,9 @@ impl Planner<'_> {
     ) -> Result<(State, Base), Error> {
         let span = self.recipe.stages[index].base.span();
         let (mut state, base) = match origin {
-            Origin::Scratch => (State::on_image(Config::scratch("amd64")), Base::Scratch),
+            Origin::Scratch => {
+                (State::on_image(Config::scratch(Platform::of(self.args).architecture())), Base::Scratch)
+            }
             Origin::Stage(stage) => {
                 let place = self.place(stage);
                 self.spend(span, 2 * self.states[place].size())?;

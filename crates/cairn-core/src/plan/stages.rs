@@ -1,13 +1,14 @@
 //! Which stage or image a name means, and which stages a target needs.
 
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 use std::str::FromStr;
 
+use super::ImageRef;
 use super::env::{Env, Expander, Mirror};
-use super::{ImageRef, PLATFORM};
 use crate::containerfile::{Error, Recipe, Stage, Word};
 use crate::digest::Digest;
 use crate::name::Name;
+use crate::platform::{CROSS, Platform};
 
 /// What a stage starts from, by the numbering of the recipe.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -65,6 +66,7 @@ impl<'a> Stages<'a> {
         &self,
         expander: &Expander<'_>,
         globals: &Env,
+        args: &BTreeMap<String, String>,
         target: usize,
     ) -> Result<Vec<(usize, Origin)>, Error> {
         let mut wanted = vec![false; self.recipe.stages.len()];
@@ -75,7 +77,13 @@ impl<'a> Stages<'a> {
             if !wanted[index] {
                 continue;
             }
-            let origin = self.origin(expander, globals, index)?;
+            let mut origin = self.origin(expander, globals, index)?;
+            if let Some(word) = &self.recipe.stages[index].platform {
+                let text = expander.word(word, globals, Mirror::Unknown)?;
+                origin = self
+                    .on_platform(index, origin, &text, args)
+                    .map_err(|(message, expected)| self.recipe.error(word.span(), message, expected))?;
+            }
             if let Origin::Stage(base) = origin {
                 wanted[base] = true;
             }
@@ -90,17 +98,45 @@ impl<'a> Stages<'a> {
         Ok(found)
     }
 
+    /// A stage on another platform than the build's can only name a package's recorded amd64 image.
+    fn on_platform(
+        &self,
+        index: usize,
+        origin: Origin,
+        text: &str,
+        args: &BTreeMap<String, String>,
+    ) -> Result<Origin, (String, String)> {
+        let ours = Platform::of(args);
+        match (text.parse::<Platform>(), origin) {
+            (Ok(platform), origin) if platform == ours => Ok(origin),
+            (Ok(Platform::Amd64), Origin::Image(ImageRef::Package(package)))
+                if self.recipe.stages[index].instructions.is_empty() =>
+            {
+                let name = format!("{CROSS}{package}");
+                let missing = || {
+                    (
+                        format!("digests/ records no amd64 image of {package}"),
+                        format!("cairn build --platform linux/amd64 --update {package}"),
+                    )
+                };
+                Ok(Origin::Image(ImageRef::Digest {
+                    digest: args.get(&name).and_then(|digest| digest.parse().ok()).ok_or_else(missing)?,
+                    name,
+                }))
+            }
+            (Ok(platform), _) => Err((
+                format!("this stage is for {platform}, and the build for {ours}"),
+                format!("no flag, or cairn build --platform {platform}"),
+            )),
+            (Err(_), _) => Err((format!("platform {text:?} is not supported"), ours.to_string())),
+        }
+    }
+
     /// What the stage at `index` starts from.
     fn origin(&self, expander: &Expander<'_>, globals: &Env, index: usize) -> Result<Origin, Error> {
         let recipe = self.recipe;
         let stage = &recipe.stages[index];
-        if let Some(word) = &stage.platform {
-            let platform = expander.word(word, globals, Mirror::Unknown)?;
-            if platform != PLATFORM && platform != "linux/amd64/v1" {
-                let message = format!("platform {platform:?} is not supported");
-                return Err(recipe.error(word.span(), message, PLATFORM));
-            }
-        }
+
         let name = expander.word(&stage.base, globals, Mirror::Forbidden)?;
         if name.is_empty() {
             let message = format!("{} is empty here", stage.base.text);
@@ -145,6 +181,7 @@ impl<'a> Stages<'a> {
 fn image(recipe: &Recipe, index: usize, word: &Word, name: &str) -> Result<ImageRef, Error> {
     let name = recipe.contexts.get(name).map_or(name, String::as_str);
     let parsed = match recipe.is_application && !name.contains('@') {
+        _ if name.starts_with(CROSS) => Err("FROM --platform=linux/amd64 and a package".to_owned()),
         true => {
             Err(format!("an earlier stage, or NAME@sha256:…, which this writes: cairn pin {}", recipe.path))
         }

@@ -15,6 +15,7 @@ use crate::containerfile::{self, Recipe};
 use crate::digest::Digest;
 use crate::image::Config;
 use crate::plan::{self, Needs, Plan};
+use crate::platform::Platform;
 use crate::text;
 
 /// The settings of an application, or of a tree that pins images.
@@ -80,7 +81,7 @@ pub fn read_dockerfile(path: &Path) -> Result<String, Error> {
 /// The files in `dir` that record and sign its image, and so cannot be among its inputs.
 pub fn records(dir: &Path) -> Vec<&'static str> {
     let mut names = Vec::new();
-    if dir.join(format!("digests/{GROUP}.txt")).exists() {
+    if Platform::ALL.iter().any(|platform| dir.join(format!("{}/{GROUP}.txt", platform.digests())).exists()) {
         names.extend(["digests", "reproduced.tsv"]);
     }
     if dir.join("trust/keys").exists() {
@@ -128,7 +129,11 @@ impl Tree {
             args: Arc::new(args),
             application: Some(Arc::new(application)),
         };
-        Ok(Tree { packages: BTreeMap::from([(name, package)]), ..Tree::default() })
+        Ok(Tree {
+            platform: package.platform(),
+            packages: BTreeMap::from([(name, package)]),
+            ..Tree::default()
+        })
     }
 }
 

@@ -15,6 +15,7 @@ use crate::containerfile;
 use crate::containerfile::ignore::{BadPattern, IGNORE_FILES, Patterns};
 use crate::digest::Digest;
 use crate::plan::{self, Needs};
+use crate::platform::Platform;
 use crate::text::{self, NotText};
 
 /// The file that makes a directory a package.
@@ -51,7 +52,7 @@ const MAX_DEPTH: usize = 64;
 
 /// Which reading of definitions this is. What another one accepted is read anew: raise it with
 /// every change of what is an error, or of what a definition needs.
-const READING: &str = "2\0";
+const READING: &str = "3\0";
 
 /// Threads beyond this do not make it faster.
 const MAX_THREADS: usize = 4;
@@ -153,9 +154,11 @@ impl Tree {
         cache: &StatCache,
     ) -> Result<Self, Error> {
         let (found, misplaced) = find(packages)?;
+        let platform = Platform::of(&args);
+        let found = choose_variants(found, platform);
         let args = Arguments::new(args);
         let one = |(name, dir): &(Name, PathBuf)| load_package(name, dir, &args, cache);
-        let mut tree = Self { misplaced, ..Self::default() };
+        let mut tree = Self { platform, misplaced, ..Self::default() };
         for (entry, result) in found.iter().zip(on_threads(&found, &one)) {
             match result {
                 Ok((package, test)) => {
@@ -220,6 +223,24 @@ fn find(packages: &Path) -> Result<Found, Error> {
         }
     }
     Ok((found, misplaced))
+}
+
+/// Gives `NAME` the directory of `NAME-arm64` on that platform, and drops the latter as a package.
+fn choose_variants(found: Vec<(Name, PathBuf)>, platform: Platform) -> Vec<(Name, PathBuf)> {
+    let mut all: BTreeMap<Name, PathBuf> = found.into_iter().collect();
+    let bases: Vec<Name> = all
+        .keys()
+        .filter_map(|name| name.as_str().strip_suffix("-arm64")?.parse().ok())
+        .filter(|base| all.contains_key(base))
+        .collect();
+    for base in bases {
+        if let Some(dir) =
+            all.remove(&Platform::Arm64.variant_of(&base)).filter(|_| platform == Platform::Arm64)
+        {
+            all.insert(base, dir);
+        }
+    }
+    all.into_iter().collect()
 }
 
 /// Subdirectories by name, sorted; hidden ones and files are passed over.

@@ -88,7 +88,7 @@ fn history(body: &mut String, entry: &Entry) {
     let mut versions: Vec<&Version> = entry.versions.iter().collect();
     versions.sort_by_key(|version| std::cmp::Reverse((version.image == entry.image, version.released)));
     body.push_str("<section id=\"history\">\n<h2>Tags and history</h2>\n<ul class=\"history\">\n");
-    for Version { image, version, tags, released, verdict } in versions {
+    for Version { platform, image, version, tags, released, verdict } in versions {
         let status = verdict.status();
         let class = match status {
             Status::Trusted => "people",
@@ -97,6 +97,8 @@ fn history(body: &mut String, entry: &Entry) {
         };
         let mut facts =
             vec![if tags.is_empty() { "no tag".to_owned() } else { format!("tags: {}", tags.join(", ")) }];
+        facts.push(platform.clone());
+        facts.extend(verdict.is_trusted().then(|| verdict.summary()));
         facts.extend(released.map(|at| format!("released {}", date::show(at))));
         let why = if status.is_rejected() && *image != entry.image {
             format!("<br><span class=\"objection\">{}</span>", escape(&verdict.summary()))

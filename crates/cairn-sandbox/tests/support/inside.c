@@ -46,6 +46,13 @@ static long argument(char *text) {
 /* Strings for the 32-bit table must lie low in memory: the program's own data do. */
 static char low[16][256];
 
+#ifdef __aarch64__
+#include "aarch64.h"
+#else
+static long x86_call(long nr, long *a) {
+    return syscall(nr, a[0], a[1], a[2], a[3], a[4], a[5]);
+}
+
 static long int80(long nr, long *a) {
     long r;
     __asm__ volatile("int $0x80" : "=a"(r) : "a"(nr), "b"(a[0]), "c"(a[1]), "d"(a[2]), "S"(a[3]), "D"(a[4])
@@ -56,6 +63,7 @@ static long int80(long nr, long *a) {
     }
     return (int)r;
 }
+#endif
 
 static void show_file(const char *path) {
     char text[65536];
@@ -226,7 +234,7 @@ static void act(int n, char **v) {
                 a[i - 2] = argument(v[i]);
         }
         long nr = strtol(v[1], NULL, 0);
-        result(what, narrow ? int80(nr, a) : syscall(nr, a[0], a[1], a[2], a[3], a[4], a[5]));
+        result(what, narrow ? int80(nr, a) : x86_call(nr, a));
     } else if (!strcmp(what, "write")) {
         int fd = open(v[1], O_WRONLY | O_CREAT, 0666);
         result("write", fd < 0 ? -1 : write(fd, v[2], strlen(v[2])));

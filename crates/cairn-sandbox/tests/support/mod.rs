@@ -12,6 +12,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 
 use cairn_sandbox::{Error, Outcome, Request, Status, run};
 
+pub const IS_X86: bool = cfg!(target_arch = "x86_64");
+
 /// Removed when dropped.
 pub struct Dir(pub PathBuf);
 
@@ -48,9 +50,12 @@ fn programs() -> &'static Path {
             cc.args(["-O1", "-static", "-o"]).arg(dir.join(name)).arg(&from).args(flags);
             assert!(cc.status().unwrap().success(), "{name} does not compile");
         };
+        fs::write(dir.join("aarch64.h"), include_str!("aarch64.h")).unwrap();
         compile("inside", include_str!("inside.c"), &["-no-pie"]);
         let bare = ["-m32", "-nostdlib", "-ffreestanding", "-no-pie", "-fno-stack-protector"];
-        compile("narrow", include_str!("narrow.c"), &bare);
+        if IS_X86 {
+            compile("narrow", include_str!("narrow.c"), &bare);
+        }
         let _ = fs::remove_dir_all(&kept);
         fs::rename(&dir, &kept).unwrap();
         kept
@@ -71,7 +76,7 @@ impl Rig {
             fs::create_dir_all(root.join(name)).unwrap();
         }
         fs::set_permissions(root.join("tmp"), Permissions::from_mode(0o1777)).unwrap();
-        for name in ["inside", "narrow"] {
+        for name in ["inside"].into_iter().chain(IS_X86.then_some("narrow")) {
             fs::copy(programs().join(name), root.join("bin").join(name)).unwrap();
         }
         for name in ["upper", "work"] {

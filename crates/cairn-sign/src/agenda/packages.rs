@@ -12,7 +12,7 @@ use cairn_trust::judge::{self, Judge};
 use cairn_trust::people::{KeyKind, Role};
 use cairn_trust::quorum::{self, Question, Reason, Signed, Tally};
 use cairn_trust::statement::{Entry, Statement};
-use cairn_trust::subject::{PLATFORM, Subject};
+use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status;
 use cairn_trust::{expiry, history};
 use std::collections::BTreeSet;
@@ -73,7 +73,7 @@ impl Package<'_> {
     }
 
     fn listed(&self) -> Option<&Entry> {
-        history::listed(self.judge.last_complete()?, &self.subject.name, PLATFORM)
+        history::listed(self.judge.last_complete()?, &self.subject.name, self.subject.platform.as_str())
     }
 
     fn is_listed(&self) -> bool {

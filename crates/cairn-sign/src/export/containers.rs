@@ -10,6 +10,8 @@ use base64::prelude::BASE64_STANDARD;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
+use cairn_core::platform::Platform;
+use cairn_core::tree::Name;
 use cairn_trust::people::Person;
 use std::collections::{BTreeMap, BTreeSet};
 use std::os::unix::ffi::OsStrExt;
@@ -25,7 +27,7 @@ type Keys = (&'static str, String);
 pub fn write(export: &Export<'_>) -> Result<usize> {
     let dir = &export.dir;
     let places = places(export)?;
-    let groups: BTreeSet<&str> = export.subjects.iter().map(|(subject, _)| subject.name.group()).collect();
+    let groups = groups(export);
     for group in groups.into_iter().filter(|group| !is_expressible(export, group)) {
         export.output.note(&format!(
             "podman and skopeo will reject new images of {group}: too few reproducers have OpenPGP keys"
@@ -51,7 +53,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     for version in &export.versions {
         // A recorded image that is not trusted is rejected by name, whatever votes it has.
         if version.verdict.status().keeps_votes()
-            || export.gate.recorded().get(&version.name) == Some(&version.image)
+            || export.gate.on(Platform::Amd64).recorded().get(&version.name) == Some(&version.image)
         {
             signatures += write_lookaside(dir, version, &paths)?;
         }
@@ -89,7 +91,7 @@ fn policy(
     places: &[Place<'_>],
     keys: &dyn Fn(&[&Person]) -> Result<Keys>,
 ) -> Result<Value> {
-    let groups: BTreeSet<&str> = export.subjects.iter().map(|(s, _)| s.name.group()).collect();
+    let groups = groups(export);
     let mut rejected = rejected(export);
     let mut accepted = Vec::new();
     for group in groups {
@@ -124,6 +126,16 @@ fn policy(
     ]))
 }
 
+fn groups<'a>(export: &Export<'a>) -> BTreeSet<&'a str> {
+    export
+        .gate
+        .platforms()
+        .flat_map(|gate| gate.subjects())
+        .filter(|subject| subject.image.is_some())
+        .map(|subject| subject.name.group())
+        .collect()
+}
+
 /// Whether enough people have keys that podman can check.
 fn is_expressible(export: &Export<'_>, group: &str) -> bool {
     voters(export.trust).len() >= export.trust.policy.group(group).reproducers as usize
@@ -155,7 +167,20 @@ fn with_retired_keys(
 /// `NAME`, `NAME:TAG` and `NAME@DIGEST` of all that clients must not accept.
 fn rejected(export: &Export<'_>) -> BTreeSet<String> {
     let names = export.gate.recorded().keys().chain(export.versions.iter().map(|version| &version.name));
-    let refused = names.filter(|name| !export.gate.verdict(name).is_trusted());
+    // A rule cannot tell platforms apart. An arm64 image that only lacks votes fails by itself; any other fault
+    // closes the name for both.
+    let [amd64, arm64] = Platform::ALL.map(|platform| export.gate.on(platform));
+    let has_enough_votes = |name: &Name| {
+        arm64.verdict(name).votes.len() >= export.trust.policy.group(name.group()).reproducers as usize
+    };
+    let refused = names.filter(|name| {
+        let first = if amd64.recorded().contains_key(name) || amd64.verdict(name).status().is_rejected() {
+            amd64
+        } else {
+            arm64
+        };
+        !first.verdict(name).is_trusted() || !arm64.verdict(name).is_trusted() && has_enough_votes(name)
+    });
     let mut scopes: BTreeSet<String> = refused.map(ToString::to_string).collect();
     let (good, bad): (Vec<&Version>, Vec<&Version>) =
         export.versions.iter().partition(|version| version.verdict.status().keeps_votes());

@@ -7,7 +7,7 @@ use super::Session;
 use cairn_core::failure::{Failure, Result};
 use cairn_trust::quorum::{Question, objections};
 use cairn_trust::statement::{Settlement, Statement};
-use cairn_trust::subject::{PLATFORM, Subject};
+use cairn_trust::subject::Subject;
 
 impl Session<'_> {
     /// Settles the package for `image`; says what it settles.
@@ -29,7 +29,7 @@ impl Session<'_> {
         settles.dedup();
         Ok(Statement::Settlement(Settlement {
             definition: subject.definition,
-            platform: PLATFORM.to_owned(),
+            platform: subject.platform.to_string(),
             image,
             settles,
             timestamp: self.now,

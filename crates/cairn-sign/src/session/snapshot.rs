@@ -4,7 +4,6 @@ use super::Session;
 use crate::snapshot::Content;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::graph::definition_list;
 use cairn_trust::date::{self, DAY};
 use cairn_trust::freshness::{Candidate, Stale};
 use cairn_trust::inputs;
@@ -101,13 +100,14 @@ impl Session<'_> {
     }
 
     fn refuse_broken(&self) -> Result<()> {
-        if let Some((name, error)) =
-            self.tree.broken.iter().find(|(name, _)| self.gate.recorded().contains_key(*name))
-        {
-            return Err(Failure::failed(format!(
+        if let Some((name, gate)) = self.gate.platforms().find_map(|gate| Some((gate.unreadable()?, gate))) {
+            let failure = Failure::failed(format!(
                 "{name} cannot be read, and a snapshot without it would withdraw it"
-            ))
-            .because(error));
+            ));
+            return Err(match self.tree.broken.get(name) {
+                Some(error) => failure.because(error),
+                None => failure.hint(format!("cairn build --dry-run --platform {}", gate.platform())),
+            });
         }
         Ok(())
     }
@@ -115,10 +115,11 @@ impl Session<'_> {
     /// Stores what each recorded image is built from, for when the tree has moved on.
     pub(super) fn keep_definitions(&self) -> Result<()> {
         let evidence = &self.trust.evidence;
-        for subject in self.gate.subjects().iter().filter(|subject| subject.image.is_some()) {
+        for subject in
+            self.gate.platforms().flat_map(|gate| gate.subjects()).filter(|subject| subject.image.is_some())
+        {
             if inputs::text(evidence, &subject.definition).is_none() {
-                let text = definition_list(&self.tree.packages[&subject.name], &subject.needs);
-                write_whole(&evidence.path(&inputs::path(&subject.definition)), text.as_bytes())?;
+                write_whole(&evidence.path(&inputs::path(&subject.definition)), subject.text.as_bytes())?;
             }
         }
         Ok(())

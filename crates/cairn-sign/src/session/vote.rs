@@ -9,8 +9,10 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_trust::folder;
+use cairn_trust::inputs;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
@@ -72,7 +74,7 @@ impl Session<'_> {
     /// A vote in the definition's own directory, after a dispute if the image differs.
     pub(super) fn vote_singly(&mut self, subject: &Subject, record: &BuildRecord) -> Result<()> {
         if let Some(expected) = subject.image.filter(|expected| *expected != record.image) {
-            self.dispute(subject, record, expected, host::facts(&record.engine))?;
+            self.dispute(subject, record, expected, host::facts(record))?;
         }
         let reproduction = self.reproduction(subject, record);
         if self.in_toto {
@@ -103,9 +105,12 @@ impl Session<'_> {
 
     /// An image below the subject that is neither trusted nor built here from such images.
     fn unvouched_input(&mut self, subject: &Subject) -> Result<Option<Name>> {
-        let (gate, store) = (self.gate, self.store);
-        for (name, image) in &subject.needs {
-            if self.sound_inputs.contains(name) {
+        let (store, cross) = (self.store, inputs::cross_packages(&subject.text));
+        let (own, amd64) = (self.gate.on(subject.platform), self.gate.on(Platform::Amd64));
+        for (gate, (name, image)) in
+            subject.needs.iter().map(|input| (own, input)).chain(cross.iter().map(|input| (amd64, input)))
+        {
+            if self.sound_inputs.contains(&(gate.platform(), name.clone())) {
                 continue;
             }
             let Some(input) = gate.subject(name) else { return Ok(Some(name.clone())) };
@@ -129,7 +134,7 @@ impl Session<'_> {
                     return Ok(fault);
                 }
             }
-            self.sound_inputs.insert(name.clone());
+            self.sound_inputs.insert((gate.platform(), name.clone()));
         }
         Ok(None)
     }
@@ -151,7 +156,7 @@ impl Session<'_> {
             version: record.version.clone(),
             definition: subject.definition,
             platform: record.platform.clone(),
-            host: host::facts(&record.engine),
+            host: host::facts(record),
             network: record.had_network(),
         }
     }

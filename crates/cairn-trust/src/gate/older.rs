@@ -6,7 +6,6 @@ use crate::inputs;
 use crate::judge::{Judge, entry};
 use crate::quorum::Question;
 use crate::statement::{Entry, Snapshot, Statement};
-use crate::subject::PLATFORM;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
@@ -30,23 +29,23 @@ impl Gate {
     }
 
     /// Each definition and image of a package that a snapshot lists or a vote names.
-    fn versions(&self, judge: &Judge, name: &Name) -> Rc<[Question]> {
+    pub(super) fn versions(&self, judge: &Judge, name: &Name) -> Rc<[Question]> {
         let read = || -> Rc<[Question]> {
             let snapshots = judge.history().into_iter().flat_map(History::snapshots);
-            let entries = snapshots.filter_map(|snapshot| listed(snapshot, name, PLATFORM));
+            let entries = snapshots.filter_map(|snapshot| listed(snapshot, name, self.platform.as_str()));
             let mut found: BTreeSet<_> =
                 entries.map(|e| (e.version.clone(), e.definition, e.image)).collect();
             for definition in judge.trust.signed_definitions(name).unwrap_or_default() {
                 for signed in &judge.trust.signatures(name, &definition).unwrap_or_default().signed {
                     if let Statement::Reproduction(vote) = &signed.statement
-                        && (vote.definition, vote.platform.as_str()) == (definition, PLATFORM)
+                        && (vote.definition, vote.platform.as_str()) == (definition, self.platform.as_str())
                     {
                         found.insert((vote.version.clone(), definition, vote.image));
                     }
                 }
             }
             let question = |(version, definition, image): (String, Digest, Digest)| {
-                let (name, platform) = (name.clone(), PLATFORM.to_owned());
+                let (name, platform) = (name.clone(), self.platform.as_str().to_owned());
                 Question { name, version, definition, image, platform, now: judge.now, named: Vec::new() }
             };
             found.into_iter().map(question).collect()
@@ -133,6 +132,7 @@ impl Gate {
         }
         match inputs::text(&judge.trust.evidence, &version.definition) {
             Some(text) => {
+                self.inherit_from_amd64(&mut verdict, &text);
                 self.inherit_from_pins(&mut verdict, name, Some(&text));
                 inherit_worst(&mut verdict, &inputs::packages(&text), |name, image| {
                     self.verdict_on(name, image)
@@ -161,7 +161,7 @@ impl Gate {
     fn is_wholly_trusted(&self, judge: &Judge, history: &History, snapshot: &Snapshot) -> bool {
         let passes = |entry: &Entry| {
             Question::about(entry, judge.now).is_some_and(|question| {
-                !self.is_dropped(&question.name)
+                !self.on(entry.platform.parse().unwrap_or_default()).is_dropped(&question.name)
                     && history
                         .withdrawal(&judge.trust.evidence, &question.name, &entry.platform, snapshot.number)
                         .is_none()

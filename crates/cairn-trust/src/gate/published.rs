@@ -2,26 +2,38 @@
 //! the Containerfiles.
 
 use super::Gate;
-use crate::bundle::DROPPED;
+use crate::bundle::{DROPPED, dropped_prefix};
 use crate::envelope::MAX_FILE;
 use crate::history::{History, listed};
 use crate::inputs;
 use crate::judge::Judge;
-use crate::subject::{PLATFORM, Subject};
+use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 impl Gate {
     /// Judges what a publisher's evidence says. Its subjects are sorted by name.
     pub fn published(judge: Judge) -> Gate {
+        let judge = Rc::new(judge);
+        Gate::pair(
+            Gate::published_on(Platform::Amd64, judge.clone()),
+            Gate::published_on(Platform::Arm64, judge),
+        )
+    }
+
+    fn published_on(platform: Platform, judge: Rc<Judge>) -> Gate {
         let evidence = &judge.trust.evidence;
         let dropped = evidence.read(DROPPED, MAX_FILE).unwrap_or_default();
-        let dropped: BTreeSet<Name> =
-            String::from_utf8_lossy(&dropped).lines().filter_map(|line| line.parse().ok()).collect();
+        let dropped: BTreeSet<Name> = String::from_utf8_lossy(&dropped)
+            .lines()
+            .filter_map(|line| line.strip_prefix(&dropped_prefix(platform))?.parse().ok())
+            .collect();
         let entries = judge.last_complete().into_iter().flat_map(|snapshot| &snapshot.entries);
         let (mut subjects, mut recorded) = (Vec::new(), BTreeMap::new());
-        for entry in entries.filter(|entry| entry.platform == PLATFORM) {
+        for entry in entries.filter(|entry| entry.platform == platform.as_str()) {
             let Some(name) = entry.name.parse::<Name>().ok().filter(|name| !dropped.contains(name)) else {
                 continue;
             };
@@ -32,9 +44,11 @@ impl Gate {
                 definition: entry.definition,
                 image: Some(entry.image),
                 needs: inputs::packages(&text),
+                platform,
+                text: text.into(),
             }));
         }
-        Gate { dropped: Some(dropped), ..Gate::new(Ok(judge), subjects, recorded) }
+        Gate { dropped: Some(dropped), ..Gate::new(platform, Ok(judge), subjects, recorded) }
     }
 
     /// Whether there is no tree, and the evidence has no current definition of the package either.
@@ -46,7 +60,7 @@ impl Gate {
     pub(super) fn judge_unlisted(&self, name: &Name) -> Verdict {
         let Ok(judge) = &self.judge else { return Verdict::default() };
         let snapshots = judge.history().into_iter().flat_map(History::snapshots);
-        let last = snapshots.rev().find_map(|snapshot| listed(snapshot, name, PLATFORM));
+        let last = snapshots.rev().find_map(|snapshot| listed(snapshot, name, self.platform.as_str()));
         if let Some(verdict) = last.map(|entry| self.judge_older(name, entry.image))
             && verdict.status().is_rejected()
         {

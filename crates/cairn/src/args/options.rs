@@ -35,11 +35,21 @@ pub struct How {
     /// Use only sources that are in the store already
     #[arg(long)]
     pub offline: bool,
+    /// In an emulated build, run x86 copies of the compiler and the shell: faster, with the same digests
+    #[arg(long)]
+    pub twins: bool,
 }
 
 impl Default for How {
     fn default() -> How {
-        How { engine: EngineName::Embedded, jobs: None, cpus: None, no_cache: false, offline: true }
+        How {
+            engine: EngineName::Embedded,
+            jobs: None,
+            cpus: None,
+            no_cache: false,
+            offline: true,
+            twins: false,
+        }
     }
 }
 

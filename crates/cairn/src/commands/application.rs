@@ -92,7 +92,7 @@ pub fn write_locks(store: &Store, tree: &Tree, dir: &Path) -> Result<()> {
     for (name, pin) in
         tree.packages.values().flat_map(|package| package.pins().filter(|(name, _)| package.is_lock(name)))
     {
-        let image = pinned::find(store, &pin)
+        let image = pinned::find(store, &pin, tree.platform)
             .ok_or_else(|| Failure::failed(format!("the file behind {name} has changed")))?;
         // Files of an earlier lock file must not stay among them.
         let place = dir.join(format!("{name}-{}", &pin.hex()[..12]));

@@ -1,6 +1,6 @@
 //! `cairn build`.
 
-use crate::args::{Build, Global, Names};
+use crate::args::{Build, Global, How, Names};
 use crate::commands::{finished, stage};
 use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, count, duration, milliseconds, print_json};
@@ -25,6 +25,9 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     let (stages, packages): (Vec<_>, Vec<_>) = args.names.iter().cloned().partition(|n| n.contains(':'));
     if !stages.is_empty() {
         stage::check(args)?;
+    }
+    if args.remote.is_some() && global.platform.unless_default().is_some() {
+        return Err(Failure::usage("--remote builds only for linux/amd64"));
     }
     let mut engine = replaced(global, args, output)?;
     if args.elsewhere {
@@ -69,7 +72,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     }
     for text in &stages {
         let (name, _) = session::find_stage(&engine.tree, text)?;
-        session::fetch_pins(global, &engine.store, &engine.tree, &[name], args.how.offline, output)?;
+        session::provide_images(global, &engine, &[name], args.how.offline, output)?;
     }
     stage::build(&engine, &stages, output)?;
     if args.names.is_empty() { session::whole(&engine.tree) } else { Ok(()) }
@@ -78,29 +81,35 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
 /// The engine on a tree in which packages stand in for others, as `--build-context` says.
 fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
     let mut pairs = Vec::new();
-    let mut engine = session::engine_on(global, &args.how, args.update, output, |mut tree| {
-        for given in args.build_context.iter().filter(|_| global.application.is_none()) {
-            let (name, other) = given.split_once('=').ok_or_else(|| {
-                Failure::new(
-                    Kind::Usage,
-                    format!("--build-context {given}: expected NAME=OTHER, two packages"),
-                )
-                .hint("cairn list    # every package")
-            })?;
-            let name = session::find(&tree, name)?;
-            let other = match other.contains('@') {
-                true => tree
-                    .add_image(&name, other.trim_start_matches("docker-image://"))
-                    .map_err(|why| Failure::usage(format!("--build-context {given}: expected {why}")))?,
-                false => session::find(&tree, other)?,
-            };
-            pairs.push((name, other));
-        }
-        for (name, other) in &pairs {
-            tree.stand_in(name, other);
-        }
-        Ok(tree)
-    })?;
+    let mut engine = session::engine_on(
+        global,
+        &How { twins: args.how.twins && !args.dry_run, ..args.how.clone() },
+        args.update,
+        output,
+        |mut tree| {
+            for given in args.build_context.iter().filter(|_| global.application.is_none()) {
+                let (name, other) = given.split_once('=').ok_or_else(|| {
+                    Failure::new(
+                        Kind::Usage,
+                        format!("--build-context {given}: expected NAME=OTHER, two packages"),
+                    )
+                    .hint("cairn list    # every package")
+                })?;
+                let name = session::find(&tree, name)?;
+                let other = match other.contains('@') {
+                    true => tree
+                        .add_image(&name, other.trim_start_matches("docker-image://"))
+                        .map_err(|why| Failure::usage(format!("--build-context {given}: expected {why}")))?,
+                    false => session::find(&tree, other)?,
+                };
+                pairs.push((name, other));
+            }
+            for (name, other) in &pairs {
+                tree.stand_in(name, other);
+            }
+            Ok(tree)
+        },
+    )?;
     let digests = engine.digests.get_mut().expect("no panic while it is held");
     for (name, other) in &pairs {
         digests.stand_in(name, other);
@@ -153,7 +162,9 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
     let mut lines = Vec::new();
     match same[..] {
         [] => {}
-        [name] => lines.push(format!("{name}: {did} digests/{}.txt", name.group())),
+        [name] => {
+            lines.push(format!("{name}: {did} {}/{}.txt", engine.tree.platform.digests(), name.group()))
+        }
         _ => lines.push(format!("{}: {did} digests/", count(same.len(), "image"))),
     }
     let elsewhere =
@@ -162,7 +173,11 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
         elsewhere.map(|record| format!("{}: not built here ({})", record.name, record.origin.name())),
     );
     if !new.is_empty() {
-        lines.push(format!("nothing to compare with yet: cairn build --update {}", new.join(" ")));
+        lines.push(format!(
+            "nothing to compare with yet: cairn build {}--update {}",
+            crate::error::platform_option(engine.tree.platform),
+            new.join(" ")
+        ));
     }
     lines.join("\n")
 }
@@ -186,6 +201,9 @@ pub fn result(built: &Built, recorded: bool) -> Value {
 /// Says what would be built, and for how long.
 fn plan(global: &Global, engine: &Engine, targets: &[Name], output: Output) -> Result<()> {
     let (names, tasks) = session::unfinished(global, engine, targets)?;
+    for (name, _) in session::cross::missing(&engine.store, &engine.tree, &names) {
+        output.note(&format!("First it needs the amd64 image of {name}"));
+    }
     for name in &names {
         let seconds = tasks.seconds(name);
         if output.json {

@@ -8,6 +8,7 @@ use crate::{session, sources};
 use cairn_build::drivers::Foreign;
 use cairn_core::json::Value;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
+use cairn_core::platform::Platform;
 use cairn_core::store::TempDir;
 use cairn_fetch::fetch::{client, debian, has_client};
 use cairn_fetch::settings;
@@ -16,7 +17,11 @@ use std::path::Path;
 
 pub fn run(global: &Global, output: Output) -> Result<()> {
     let (store, place) = store(global);
-    let mut checks = probe(place.as_ref().map_or(&std::env::temp_dir(), |place| place.path()));
+    let dir = place.as_ref().map_or(std::env::temp_dir(), |place| place.path().to_owned());
+    let mut checks = probe(&dir);
+    if global.platform == Platform::Arm64 && global.platform != Platform::NATIVE {
+        checks.push(cairn_sandbox::probe_emulation(&dir));
+    }
     checks.extend(sources(global));
     checks.push(store);
     checks.extend([Foreign::Docker, Foreign::Podman, Foreign::Buildah].map(engine));

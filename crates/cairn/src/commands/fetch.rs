@@ -12,12 +12,14 @@ use crate::project::{self, Project};
 use crate::session;
 use crate::sources::StoreSources;
 use cairn_build::Sources as _;
+use cairn_build::emulator;
 use cairn_build::sources::SourceError;
 use cairn_core::digest::Digest;
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::parallel;
 use cairn_core::plan::Source;
+use cairn_core::platform::Platform;
 use cairn_core::tree::{Name, Tree};
 use cairn_fetch::fetch::MAX_DOWNLOADS;
 use cairn_fetch::settings;
@@ -37,6 +39,11 @@ pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
     let sources = StoreSources::new(&project, store.clone(), false)?.reporting(output);
     let Some(folder) = &args.all else {
         let targets = session::targets(&tree, &args.packages)?;
+        if global.platform == Platform::Arm64 && global.platform != Platform::NATIVE {
+            sources
+                .fetch(&emulator::source(), &emulator::checksum(), &mut |_, _| {})
+                .map_err(doing("fetch the emulator"))?;
+        }
         session::fetch_pins(global, &store, &tree, &targets, false, output)?;
         #[cfg(feature = "whole")]
         if let Some(dir) = &args.locks {

@@ -40,10 +40,9 @@ pub fn run(global: &Global, args: &Log, output: Output) -> Result<()> {
             .hint(format!("cairn log {name} --all"))
             .hint(format!("cairn log {name}:{} --times", stage.unwrap_or_default())));
     }
-    let kept_as = global
-        .application
-        .as_ref()
-        .map_or(name.clone(), |chosen| cairn_core::tree::application::log_name(&chosen.dir));
+    let kept_as = global.application.as_ref().map_or(global.platform.variant_of(&name), |chosen| {
+        cairn_core::tree::application::log_name(&chosen.dir)
+    });
     let list = || logs::list(&store.logs(), &kept_as).map_err(doing(format!("list the logs of {name}")));
     let mut entries = list()?;
     if entries.is_empty() {

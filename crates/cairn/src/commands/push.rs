@@ -16,8 +16,8 @@ pub fn run(global: &Global, args: &Push, output: Output) -> Result<()> {
     let gate = Context::open(global)?.gate()?;
     let selection = select(&engine, &gate, &args.packages, output)?;
     let push_evidence = || {
-        if let Err(why) = collect::bundle(&gate, &engine.tree)
-            .and_then(|bundle| registry.push_evidence(&engine.store, &bundle))
+        if let Err(why) =
+            collect::bundle(&gate).and_then(|bundle| registry.push_evidence(&engine.store, &bundle))
         {
             output.warn(&format!("the signatures in the registry were not updated: {}", why.line()));
         }

@@ -8,11 +8,15 @@ use crate::session;
 pub(super) use cairn_build::seeds::lines;
 use cairn_build::seeds::{Below, Opaque, below, sum};
 use cairn_core::json::Value;
+use cairn_core::platform::Platform;
 
 pub fn run(global: &Global, args: &Seeds, output: Output) -> Result<()> {
     let tree = session::read_tree(global)?;
     let target = session::find(&tree, &args.name)?;
-    let below = below(&tree, &target)?;
+    let mut below = below(&tree, &target)?;
+    if global.platform == Platform::Arm64 {
+        below.add_cross(&tree, &session::read_tree(&global.on(Platform::Amd64)).unwrap_or_default())?;
+    }
     #[cfg(feature = "whole")]
     let below = super::application::through_pins(global, below)?;
     let Below { found, definitions } = below;

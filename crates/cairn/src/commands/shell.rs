@@ -18,7 +18,7 @@ pub fn run(global: &Global, args: &Shell, output: Output) -> Result<ExitCode> {
     let mut engine = session::engine_on(global, &how, false, output, |tree| Ok(tree.with_tests()))?;
     let view = session::watch(&mut engine, &Project::find(global)?, output);
     let (name, stage) = session::find_stage(&engine.tree, &args.stage)?;
-    session::fetch_pins(global, &engine.store, &engine.tree, std::slice::from_ref(&name), false, output)?;
+    session::provide_images(global, &engine, std::slice::from_ref(&name), false, output)?;
     let shell = engine.shell(&name, stage).map_err(|e| session::failure(&e))?;
     // From here on the terminal is the shell's.
     view.end();

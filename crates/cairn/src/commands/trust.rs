@@ -28,14 +28,16 @@ use crate::output::Output;
 use crate::project::{self, Project};
 use crate::session;
 use cairn_app::publishers::Download;
+use cairn_app::verdicts;
 use cairn_core::digests::Digests;
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use cairn_sign::policy::Proposal;
 use cairn_sign::signer::local_person;
 use cairn_trust::expiry;
 use cairn_trust::folder::Trust;
-use cairn_trust::gate::Gate;
+use cairn_trust::gate::{Gate, Side};
 use cairn_trust::trust_state::StateFile;
 
 /// The tree, its recorded images, and what this client remembers.
@@ -70,12 +72,37 @@ impl Context {
 
     /// `download` is for the signatures of pinned images.
     fn gate_with(&self, download: Download) -> Result<Gate> {
-        let gate = Gate::open(&self.project.root, &self.tree, &self.digests, &self.state, now()?)?;
-        let output = Output::new(&self.global);
+        let (output, settings) = (Output::new(&self.global), application::settings(&self.project)?);
         let publishers =
             application::publishers(&self.global, &self.store, &Site::default(), download, &output)?;
-        Ok(gate.with_pins(
-            publishers.judge(&application::settings(&self.project)?, self.tree.packages.values())?,
+        let other = self.other_platform()?;
+        let mut trees = [(&self.tree, &self.digests), (&other.0, &other.1)];
+        trees.sort_by_key(|(tree, _)| tree.platform);
+        let [amd64, arm64] = trees.map(|(tree, digests)| {
+            verdicts::judge(&publishers, &settings, tree.packages.values()).map(|pins| Side {
+                tree,
+                digests,
+                pins,
+            })
+        });
+        Ok(Gate::open(&self.project.root, [amd64?, arm64?], &self.state, now()?)?
+            .into_platform(self.tree.platform))
+    }
+
+    /// A snapshot and a published directory cover both platforms. One that records nothing has no packages.
+    fn other_platform(&self) -> Result<(Tree, Digests)> {
+        let platform = if self.tree.platform == Platform::Amd64 { Platform::Arm64 } else { Platform::Amd64 };
+        let project = Project { platform, ..self.project.clone() };
+        let digests =
+            Digests::load(&project.digests()).map_err(doing(format!("read {}/", platform.digests())))?;
+        let is_unused = digests.images().next().is_none();
+        Ok((
+            if is_unused {
+                Tree { platform, ..Tree::default() }
+            } else {
+                session::tree(&project, &self.store)?
+            },
+            digests,
         ))
     }
 

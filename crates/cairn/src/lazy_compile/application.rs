@@ -4,6 +4,7 @@ use crate::args::{Application, Global};
 use crate::error::{Failure, Result};
 use crate::output::Output;
 use crate::project::Project;
+use cairn_core::digest::Digest;
 use cairn_core::store::Store;
 use cairn_core::tree::application::SETTINGS;
 use cairn_core::tree::{Name, StatCache, Tree};
@@ -22,6 +23,10 @@ pub fn bind_publishers(project: &Project, _: &mut Tree) -> Result<()> {
 }
 
 pub fn fetch_pins(_: &Global, _: &Store, _: &Tree, _: &[Name], _: bool, _: Output) -> Result<()> {
+    later()
+}
+
+pub fn fetch_image(_: &Global, _: &Store, _: &str, _: Digest, _: bool, _: Output) -> Result<()> {
     later()
 }
 

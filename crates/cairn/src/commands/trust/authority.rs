@@ -91,7 +91,12 @@ impl Authority {
             };
             if let Some(gate) = gate {
                 let places = if site.from.is_empty() { search.known_first() } else { places };
-                return Ok(Authority { gate, store, tree: None, places });
+                return Ok(Authority {
+                    gate: gate.into_platform(global.platform),
+                    store,
+                    tree: None,
+                    places,
+                });
             }
         }
         let context = Context::open(global)?;

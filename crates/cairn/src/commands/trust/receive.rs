@@ -6,7 +6,6 @@ use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::layout;
 use cairn_core::store::Store;
 use cairn_trust::gate::Permit;
-use cairn_trust::subject::PLATFORM;
 
 /// Takes the image from the first place that has it. Also gives the number of bytes that came.
 pub fn receive(
@@ -19,7 +18,7 @@ pub fn receive(
     let bytes = cairn_fetch::image::pull(store, places, &permit.image(), &output)?;
     let image = layout::image(store, &permit.image()).map_err(doing(format!("read {}", subject.name)))?;
     let platform = format!("{}/{}", image.config.os, image.config.architecture);
-    if platform != PLATFORM {
+    if platform != subject.platform.as_str() {
         return Err(Failure::failed(format!("the image of {} is for {platform}", subject.name)));
     }
     let record = BuildRecord {

@@ -1,0 +1,153 @@
+"""Two platforms in one tree. The packages only copy files, so nothing is emulated."""
+
+import json
+import os
+import re
+import shutil
+import time
+
+import buildkit
+from application import ApplicationTest, free_port, wait_for
+from world import BASE, CHECKOUT, HOST, TOP, WORK, World, signed
+
+ARM, CROSS = "--platform=linux/arm64", "core/cross"
+
+
+class Platforms(ApplicationTest):
+    def setUp(self) -> None:
+        """On arm64, core/base is made from the amd64 image of core/cross, as stage 3 is."""
+        super().setUp()
+        world = self.world = World(signed())
+        world.define(CROSS, "1")
+        world.define(
+            f"{BASE}-arm64", "1", f"FROM --platform=linux/amd64 {CROSS} AS cross\n", "COPY --from=cross . /c\n"
+        )
+        (world.tree / "ported-arm64.txt").write_text(f"# Ported.\r\n{TOP}\r\n")
+        world.cairn("ada", "build", "--update")
+        world.vouch(CROSS)
+        self.arm = world.cairn("ada", "build", ARM, "--update", TOP).split()[0]
+        self.amd = world.recorded(TOP)
+
+    def release(self) -> None:
+        self.world.vouch(ARM, BASE, TOP)
+        self.world.snapshot()
+        self.world.publish(ARM)
+
+    def verdicts(self, *options: str) -> list[str]:
+        return [self.world.verify(TOP, *platform, *options)[0]["verdict"] for platform in ([], [ARM])]
+
+    def site(self) -> list[str]:
+        return [
+            "--from",
+            HOST,
+            "--root",
+            re.search("sha256:[0-9a-f]{64}", self.world.cairn("ada", "policy", "show"))[0],
+        ]
+
+    def test_each_platform_has_its_digests_and_says_what_is_not_ported(self) -> None:
+        world = self.world
+        self.assertNotEqual(self.arm, self.amd)
+        self.assertIn(self.arm[7:], (world.tree / "digests/arm64/core.txt").read_text())
+        self.assertNotIn("arm64", world.cairn("ada", "list"))
+        self.assertIn("not ported", world.cairn("ada", "build", ARM, "cross", status=2))
+        world.cairn("ada", "gc")
+        self.assertIn("nothing to build", world.cairn("ada", "build", ARM, "--dry-run"))
+        self.assertIn(f"equal {TOP} {self.arm}", world.cairn("dan", "reproduce", ARM, "--with=none"))
+
+    def test_votes_count_only_for_their_platform_and_say_that_it_was_emulated(self) -> None:
+        self.world.snapshot()
+        self.assertEqual(self.verdicts(), ["trusted", "unvouched"])
+        self.world.cairn("uma", "verify", ARM, f"{TOP}@{self.amd}", status=4)
+        self.world.publish(ARM, TOP, status=4)
+        self.release()
+        self.assertEqual(self.verdicts(), ["trusted", "trusted"])
+        self.assertIn("embedded, qemu", self.world.cairn("uma", "verify", ARM, TOP))
+        self.assertIn(self.arm, self.cairn("pull", ARM, TOP, *self.site()))
+
+    def test_an_objection_to_an_amd64_input_reaches_the_arm64_image(self) -> None:
+        self.release()
+        asked = [self.world.tree, TOP, "1", self.world.verify(ARM, TOP)[0]["definition"], self.arm, "linux/arm64"]
+        plain = ["python3", "-B", CHECKOUT / "plain/verify.py", *asked, int(time.time()) + 60]
+        self.call(*plain)
+        self.world.dispute(CROSS)
+        self.world.publish()
+        self.assertEqual(self.verdicts(), ["trusted", "disputed"])
+        self.assertEqual(self.verdicts(*self.site()), ["trusted", "disputed"])
+        self.assertIn(CROSS, self.call(*plain, status=4))
+        self.world.export_policy()
+        self.assertFalse(self.world.skopeo_takes(f"{TOP}@{self.arm}"))
+
+    def test_a_broken_arm64_definition_is_never_signed_as_a_withdrawal(self) -> None:
+        self.release()
+        self.world.recipe(f"{BASE}-arm64").write_text("FORM")
+        self.assertEqual(self.world.verdict(TOP), "trusted")
+        self.world.cairn("ada", "sign", "--snapshot", status=1)
+
+    def nginx(self) -> str:
+        """Serves the published directory with the lines in the docs."""
+        port, page = free_port(), (CHECKOUT / "docs/publishing.md").read_text()
+        lines = re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
+        paths = "".join(
+            f"{name}_temp_path {self.root};" for name in ("client_body", "fastcgi", "proxy", "scgi", "uwsgi")
+        )
+        server = f"http {{ access_log off; {paths} server {{ listen 127.0.0.1:{port}; root {self.world.site}; {lines} }} }}"
+        (self.root / "nginx.conf").write_text(
+            f"daemon off; master_process off; pid {self.root}/pid; events {{}} {server}"
+        )
+        self.start("/usr/sbin/nginx", "-e", "stderr", "-c", self.root / "nginx.conf")
+        wait_for(port)
+        return f"127.0.0.1:{port}"
+
+    def test_podman_pulls_either_platform_from_one_tag_and_needs_its_votes(self) -> None:
+        self.require(os.geteuid() == 0, "root")
+        self.release()
+        (self.world.site / "index.json").unlink()
+        self.world.publish()
+        host = self.nginx()
+        self.world.cairn("ada", "policy", "export", self.world.export, "--mirror", host)
+        podman = ["podman", "--root", self.root / "images", "--runroot", WORK / "run", "--storage-driver=vfs"]
+        pull = [*podman, "pull", "-q", "--tls-verify=false", "--signature-policy", self.world.export / "policy.json"]
+        for platform, image in ("--platform=linux/amd64", self.amd), (ARM, self.arm):
+            self.call(*pull, platform, f"{host}/{TOP}:1")
+            self.assertIn(image, self.call(*podman, "inspect", "--format={{.RepoDigests}}", f"{host}/{TOP}:1"))
+            self.assertRegex((self.world.site / TOP / "index.html").read_text(), f"{platform[11:]}.*{image}")
+        votes = self.world.site / "extensions/v2" / TOP / "signatures"
+        shutil.copy(votes / self.amd, votes / self.arm)
+        self.assertIn("rejected", self.call(*pull, ARM, f"{host}/{TOP}:1", status=125))
+
+    def test_push_keeps_both_platforms_under_one_tag(self) -> None:
+        self.release()
+        port = free_port()
+        settings = f"version: 0.1\nstorage: {{inmemory: {{}}}}\nhttp: {{addr: '127.0.0.1:{port}'}}\n"
+        self.start("docker-registry", "serve", self.write("registry.yml", settings))
+        wait_for(port)
+        for platform in [], [ARM]:
+            self.world.cairn("ada", "push", *platform, f"http://127.0.0.1:{port}", TOP)
+        index = self.call("skopeo", "inspect", "--raw", "--tls-verify=0", f"docker://127.0.0.1:{port}/{TOP}:1")
+        self.assertEqual([entry["digest"] for entry in json.loads(index)["manifests"]], [self.amd, self.arm])
+        self.assertEqual(index, (self.world.site / "v2" / TOP / "manifests/1").read_text())
+
+    def test_one_pin_serves_an_application_on_both_platforms(self) -> None:
+        self.release()
+        host = self.nginx()
+        self.write("Dockerfile", f"FROM {host}/{TOP}\nCOPY Dockerfile /\n")
+        self.cairn("pin", "--from", host, *self.site()[2:])
+        self.assertEqual([(self.files(*options) / "below/c").exists() for options in ([], [ARM])], [False, True])
+        digest = self.digest(ARM)
+        self.world.cairn("ada", "withdraw", f"{TOP}@{self.arm}", "--reason=broken")
+        self.world.publish()
+        self.cairn("build", ARM, ".", status=4)
+        self.cairn("build", ".")
+        self.require(buildkit.start(), "root and Debian's BuildKit")
+        self.assertEqual(buildkit.digest(self.dir, ARM), digest)
+
+    def test_a_base_image_for_another_platform_is_refused(self) -> None:
+        self.write("Dockerfile", f"FROM {HOST}/{TOP}@{self.amd}\n")
+        self.assertIn("is for amd64", self.cairn("build", ARM, ".", status=1))
+
+    def test_podman_builds_the_same_digest_with_and_without_cairn(self) -> None:
+        self.require(os.geteuid() == 0, "root")
+        self.assertIn(self.arm, self.world.cairn("dan", "build", ARM, "--engine=podman", TOP))
+        shutil.copytree(CHECKOUT / "plain", self.world.tree / "plain")
+        make = ["make", "-C", self.world.tree, "-f", CHECKOUT / "Makefile", "PLAIN=1", "ENGINE=podman"]
+        self.assertIn(self.arm, self.call(*make, "PLATFORM=linux/arm64", "out/top.tgz"))
