@@ -61,24 +61,28 @@ pub fn all_wait_for_ever(proc: BorrowedFd<'_>) -> bool {
 
 /// Calls that wait for others, by their numbers in the 64-bit table, and the argument that
 /// limits the time, with its value for "no limit".
-const WAITS: &[(u64, Option<(usize, u64)>)] = &[
-    (0, None),                         // read
-    (7, Some((2, u32::MAX as u64))),   // poll
-    (23, Some((4, 0))),                // select
-    (34, None),                        // pause
-    (43, None),                        // accept
-    (45, None),                        // recvfrom
-    (47, None),                        // recvmsg
-    (61, None),                        // wait4
-    (130, None),                       // rt_sigsuspend
-    (202, Some((3, 0))),               // futex
-    (232, Some((3, u32::MAX as u64))), // epoll_wait
-    (247, None),                       // waitid
-    (270, Some((4, 0))),               // pselect6
-    (271, Some((2, 0))),               // ppoll
-    (281, Some((3, u32::MAX as u64))), // epoll_pwait
-    (288, None),                       // accept4
-    (441, Some((3, 0))),               // epoll_pwait2
+const WAITS: &[(libc::c_long, Option<(usize, u64)>)] = &[
+    (libc::SYS_read, None),
+    #[cfg(target_arch = "x86_64")]
+    (libc::SYS_poll, Some((2, u32::MAX as u64))),
+    #[cfg(target_arch = "x86_64")]
+    (libc::SYS_select, Some((4, 0))),
+    #[cfg(target_arch = "x86_64")]
+    (libc::SYS_pause, None),
+    (libc::SYS_accept, None),
+    (libc::SYS_recvfrom, None),
+    (libc::SYS_recvmsg, None),
+    (libc::SYS_wait4, None),
+    (libc::SYS_rt_sigsuspend, None),
+    (libc::SYS_futex, Some((3, 0))),
+    #[cfg(target_arch = "x86_64")]
+    (libc::SYS_epoll_wait, Some((3, u32::MAX as u64))),
+    (libc::SYS_waitid, None),
+    (libc::SYS_pselect6, Some((4, 0))),
+    (libc::SYS_ppoll, Some((2, 0))),
+    (libc::SYS_epoll_pwait, Some((3, u32::MAX as u64))),
+    (libc::SYS_accept4, None),
+    (libc::SYS_epoll_pwait2, Some((3, 0))),
 ];
 
 /// `NUMBER 0xARGUMENT…` is what `syscall` says of a thread that is in a call.
@@ -90,7 +94,9 @@ fn waits_for_ever(proc: BorrowedFd<'_>, pid: &CStr, thread: &CStr) -> bool {
     let length = file.and_then(|file| rustix::io::read(&file, &mut text)).unwrap_or(0);
     let text = std::str::from_utf8(text.get(..length).unwrap_or(&[])).unwrap_or("");
     let mut words = text.split_ascii_whitespace();
-    let Some(number) = words.next().and_then(|number| number.parse::<u64>().ok()) else { return false };
+    let Some(number) = words.next().and_then(|number| number.parse::<libc::c_long>().ok()) else {
+        return false;
+    };
     let argument = |n: usize| {
         let word = words.clone().nth(n)?.strip_prefix("0x")?;
         u64::from_str_radix(word, 16).ok()
