@@ -53,6 +53,8 @@ class Platforms(ApplicationTest):
         world.cairn("ada", "gc")
         self.assertIn("nothing to build", world.cairn("ada", "build", ARM, "--dry-run"))
         self.assertIn(f"equal {TOP} {self.arm}", world.cairn("dan", "reproduce", ARM, "--with=none"))
+        (world.tree / "ported-arm64.txt").write_text("")
+        self.assertIn("no package is ported", world.cairn("ada", "build", ARM, status=1))
 
     def test_votes_count_only_for_their_platform_and_say_that_it_was_emulated(self) -> None:
         self.world.snapshot()

@@ -137,6 +137,10 @@ pub fn targets(tree: &Tree, given: &Names) -> Result<Vec<Name>> {
     if !names.is_empty() {
         return Ok(names);
     }
+    if tree.packages.is_empty() && tree.broken.is_empty() && !tree.unported.is_empty() {
+        return Err(Failure::failed(format!("no package is ported to {}", tree.platform))
+            .hint(format!("to try one, add it to {}", cairn_core::tree::PORTED)));
+    }
     let all = tree.packages.keys().filter(|name| !name.is_test());
     let sound =
         |name: &&Name| tree.broken.is_empty() || graph::order(tree, std::slice::from_ref(*name)).is_ok();
