@@ -12,7 +12,7 @@ use cairn_fetch::fetch::MAX_DOWNLOADS;
 pub enum Mode<'a> {
     Show,
     Write,
-    Commit(Builder<'a>),
+    Commit(Box<Builder<'a>>),
 }
 
 /// Calls `outcome` for each proposal that was carried out or has failed.

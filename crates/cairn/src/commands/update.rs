@@ -46,7 +46,7 @@ pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
         require_clean(&project.root)?;
         let Engine { store, sources, options, .. } =
             session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
-        Mode::Commit(Builder { store, sources, options, watch: &watch })
+        Mode::Commit(Box::new(Builder { store, sources, options, watch: &watch }))
     } else if args.write {
         Mode::Write
     } else {
