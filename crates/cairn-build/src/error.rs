@@ -301,7 +301,7 @@ impl StepFailure {
             }
             Cause::Source(source) if source.offline => Some(format!("cairn fetch {package}")),
             Cause::Source(_) => {
-                Some("give another location in mirrors.tsv, or a folder in CAIRN_SOURCES".to_owned())
+                Some("give another location in mirrors.tsv, or a directory in CAIRN_SOURCES".to_owned())
             }
             Cause::Layers(_) => Some(
                 "FROM scratch AS all    # a stage that takes the files of many copies,\n\

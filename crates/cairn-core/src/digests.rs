@@ -200,7 +200,7 @@ mod tests {
             let entry = digests.get(&name.parse().expect("a good name"));
             assert_eq!(entry.map(|entry| entry.image.hex()).as_deref(), Some(A), "{name}");
         }
-        assert!(endless.is_err_and(|error| error.contains("a link out of its folder")));
+        assert!(endless.is_err_and(|error| error.contains("a link out of its directory")));
     }
 
     #[test]

@@ -84,7 +84,7 @@ impl Error {
     /// What to type next, if that is known.
     pub fn hint(&self) -> Option<String> {
         if let Error::Io { action: "make", .. } = self {
-            return Some("export CAIRN_HOME=DIR    # a folder that you can write to".to_owned());
+            return Some("export CAIRN_HOME=DIR    # a directory that you can write to".to_owned());
         }
         let (Error::Owner { path, .. } | Error::Mode { path, .. }) = self else { return None };
         let root = rustix::process::geteuid().is_root();

@@ -47,7 +47,7 @@ pub fn definition(out: Report<'_>, package: &Package) -> Result<()> {
                 format!("{kind}, {} bytes, {digest}", bytes.len())
             }
             FileKind::Link { target } => format!("link to {target}"),
-            FileKind::EmptyDir => "empty folder".to_owned(),
+            FileKind::EmptyDir => "empty directory".to_owned(),
         };
         out.text(&format!("# {}: {kind}\n", file.path));
     }

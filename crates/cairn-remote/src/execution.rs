@@ -258,7 +258,7 @@ async fn fetch(connection: &Connection, job: &Job, result: &api::ActionResult) -
         let mut waiting = vec![(job.to.clone(), tree.root.as_ref())];
         while let Some((path, directory)) = waiting.pop() {
             let Some(directory) = directory else {
-                return Err(Status::data_loss("a folder of the result is missing").into());
+                return Err(Status::data_loss("a directory of the result is missing").into());
             };
             make(&path).await?;
             for file in &directory.files {

@@ -84,7 +84,7 @@ pub enum Error {
 
 fn directory_hint(source: &io::Error) -> &'static str {
     match source.raw_os_error() {
-        Some(libc::ELOOP) => " (a link of /proc, such as /proc/self/fd/3, is not a folder of the image)",
+        Some(libc::ELOOP) => " (a link of /proc, such as /proc/self/fd/3, is not a directory of the image)",
         _ => "",
     }
 }

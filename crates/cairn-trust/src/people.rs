@@ -189,7 +189,7 @@ impl Person {
 
     fn broken_rule(&self, roles: usize) -> Option<&'static str> {
         let rules = [
-            (is_word(&self.id), "the folder's name must be lower-case letters, digits and `-`"),
+            (is_word(&self.id), "the directory's name must be lower-case letters, digits and `-`"),
             (is_word(&self.organisation), "`organisation` must be lower-case letters, digits and `-`"),
             (
                 !self.roles.is_empty() && roles == self.roles.len(),
@@ -197,7 +197,10 @@ impl Person {
             ),
             (!self.is_machine() || self.roles.len() == 1, "a machine has the role `machine` and no other"),
             (!self.keys.is_empty(), "at least one key is needed"),
-            (self.keys.iter().all(|k| is_file(&k.file)), "`file` must be a name in the person's own folder"),
+            (
+                self.keys.iter().all(|k| is_file(&k.file)),
+                "`file` must be a name in the person's own directory",
+            ),
             (
                 self.keys.iter().all(is_fingerprint),
                 "`fingerprint` must be 40 lower-case hex digits, or SHA256:…",

@@ -233,11 +233,11 @@ pub enum More {
         /// The shell
         shell: ShellName,
     },
-    /// Write the manual pages to a folder
+    /// Write the manual pages to a directory
     #[command(after_help = "Example:
   cairn man ~/.local/share/man/man1")]
     Man {
-        /// The folder
+        /// The directory
         dir: PathBuf,
     },
 }

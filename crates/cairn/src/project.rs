@@ -35,10 +35,10 @@ impl Project {
                 Ok(root)
             } else {
                 Err(Failure::usage(format!("{} is not a cairn tree: it has no packages/", root.display()))
-                    .hint("give the folder of a clone of cairn, or leave out --tree inside one"))
+                    .hint("give the directory of a clone of cairn, or leave out --tree inside one"))
             };
         }
-        let start = std::env::current_dir().map_err(doing("read the current folder"))?;
+        let start = std::env::current_dir().map_err(doing("read the current directory"))?;
         let found = start.ancestors().find(is_root).map(Path::to_owned);
         found.or_else(installed).ok_or_else(|| {
             let text = format!("not in a cairn tree: no packages/ in {} or above it", start.display());
@@ -85,10 +85,8 @@ pub fn home(global: &Global) -> Result<PathBuf> {
     let fallback = || std::env::home_dir().map(|home| home.join(".cache"));
     match cache.or_else(fallback) {
         Some(cache) => Ok(cache.join("cairn")),
-        None => {
-            Err(Failure::failed("no home folder to keep the store in")
-                .hint("give --home DIR or set CAIRN_HOME"))
-        }
+        None => Err(Failure::failed("no home directory to keep the store in")
+            .hint("give --home DIR or set CAIRN_HOME")),
     }
 }
 

@@ -63,7 +63,7 @@ impl StoreSources {
         let hint = if first.offline {
             format!("cairn fetch {}", names.join(" "))
         } else {
-            "name another place in mirrors.tsv, or a folder that has the file in CAIRN_SOURCES".to_owned()
+            "name another place in mirrors.tsv, or a directory that has the file in CAIRN_SOURCES".to_owned()
         };
         let what = match names[..] {
             [name] => format!("{name}: a source is missing"),

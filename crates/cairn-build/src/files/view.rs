@@ -53,7 +53,7 @@ pub struct Layer {
     links: LinkOwners,
     /// Whiteouts and opaque directories are looked for.
     marks: bool,
-    /// A person's own folder: everything counts as root's.
+    /// A person's own directory: everything counts as root's.
     folder: bool,
     /// It is a package's directory, and not an application's.
     is_package: bool,
@@ -84,7 +84,7 @@ impl Layer {
         Self { root, links, marks, folder: false, is_package: false, plain: false, hidden, handle }
     }
 
-    /// A person's own folder, without what `hidden` fits: everything in it counts as
+    /// A person's own directory, without what `hidden` fits: everything in it counts as
     /// root's. Unless `exact`, its times count as the epoch, and of the permissions
     /// only whether a file is executable: the rest depends on the checkout.
     pub fn folder(root: PathBuf, hidden: Patterns, exact: bool, is_package: bool) -> Self {

@@ -45,7 +45,7 @@ pub struct Job<'a> {
 }
 
 pub fn run(args: &Job<'_>) -> Result<()> {
-    let here = std::env::current_dir().map_err(doing("find this folder"))?;
+    let here = std::env::current_dir().map_err(doing("find this directory"))?;
     let work = place(&here)?;
     let built = build(args, &here, &work);
     // Servers look for outputs only, but not all of them clean up soon.

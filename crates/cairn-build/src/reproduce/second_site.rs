@@ -39,7 +39,7 @@ impl Elsewhere {
             None => place(engine.store.home(), user.is_some()),
         };
         sweep(&root);
-        let folder = new_folder(&root).map_err(doing(format!("make a folder in {}", root.display())))?;
+        let folder = new_folder(&root).map_err(doing(format!("make a directory in {}", root.display())))?;
         let root = folder.join("another place");
         let failed = || doing::<io::Error>(format!("write {}", root.display()));
         let _in_use = lock(&folder).map_err(failed())?;

@@ -20,7 +20,7 @@ use std::ops::Range;
 
 use super::pattern::{Greed, Pattern};
 
-const UNCLOSED: &str = "a closing }; a value with blanks needs quotes";
+const UNCLOSED: &str = "a closing }; a value with spaces needs quotes";
 
 /// How deep `${x:-${y:-…}}` may go.
 const MAX_DEPTH: u32 = 64;

@@ -299,8 +299,8 @@ fn not_a_blank(source: Source<'_>, error: &Error) -> Option<Error> {
             if let Some(what) = odd(c).filter(|_| start + at > 0) {
                 let at = (start + at) as u32;
                 let span = Span { start: at, end: at + c.len_utf8() as u32 };
-                let message = format!("the character U+{:04X}, {what}, is not a blank", u32::from(c));
-                return Some(source.error(span, message, "a plain blank, or nothing"));
+                let message = format!("the character U+{:04X}, {what}, is not a space", u32::from(c));
+                return Some(source.error(span, message, "a plain space, or nothing"));
             }
         }
         start += line.len();

@@ -62,7 +62,7 @@ fn open(folder: &Path, name: &str) -> Result<Option<(File, Metadata)>, Error> {
         }
         Err(Errno::NOENT) => return Ok(None),
         Err(Errno::XDEV | Errno::LOOP) => {
-            return Err(Error::Entry { path, what: "a link out of its folder, which is never followed" });
+            return Err(Error::Entry { path, what: "a link out of its directory, which is never followed" });
         }
         Err(error) => return Err(at(&path)(io::Error::from(error))),
     };

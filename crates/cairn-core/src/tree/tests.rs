@@ -151,9 +151,9 @@ fn a_link_in_a_package_leads_to_no_file_of_the_host() {
     );
     assert_eq!(tree.packages.len(), 1);
     for (package, why) in [
-        ("t/zero", "a link out of its folder"),
-        ("t/host", "a link out of its folder"),
-        ("t/up", "a link out of its folder"),
+        ("t/zero", "a link out of its directory"),
+        ("t/host", "a link out of its directory"),
+        ("t/up", "a link out of its directory"),
         ("t/gone", "a link to a file that does not exist"),
         ("t/recipe", "a definition must be a regular file"),
     ] {

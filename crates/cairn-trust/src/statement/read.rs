@@ -186,7 +186,7 @@ fn cairn(top: &Object<'_>) -> Result<Statement> {
         "snapshot" => Ok(Statement::Snapshot(snapshot(&only(&SNAPSHOT)?)?)),
         "root" => Ok(Statement::Root(root(&only(&["version", "expires", "threshold", "people", "files"])?)?)),
         "set" => Ok(Statement::Set(set(&only(&["statements"])?)?)),
-        _ => Err(any.problem("type", "is no kind of statement")),
+        _ => Err(any.problem("type", "is not a known kind of statement")),
     }
 }
 

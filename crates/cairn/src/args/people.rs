@@ -267,7 +267,7 @@ pub struct Publish {
     pub dir: PathBuf,
     #[command(flatten)]
     pub packages: Names,
-    /// Where the folder will be reached: HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc
+    /// Where the directory will be reached: HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc
     #[arg(long, value_name = "HOST[/PATH]")]
     pub repository: Option<String>,
 }

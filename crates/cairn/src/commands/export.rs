@@ -66,7 +66,7 @@ pub fn write_file(file: &Path, write: impl FnOnce(&mut dyn Write) -> Result<()>)
 fn replace(file: &Path, write: impl FnOnce(&mut dyn Write) -> Result<()>) -> Result<u64> {
     let failed = |what: &str| doing::<io::Error>(format!("{what} {}", file.display()));
     if let Some(folder) = file.parent().filter(|f| !f.as_os_str().is_empty()) {
-        fs::create_dir_all(folder).map_err(failed("make the folder of"))?;
+        fs::create_dir_all(folder).map_err(failed("make the directory of"))?;
     }
     let part = PathBuf::from(format!("{}.part", file.display()));
     let mut out = BufWriter::with_capacity(1 << 20, File::create(&part).map_err(failed("write"))?);

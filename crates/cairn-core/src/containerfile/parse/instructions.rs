@@ -151,7 +151,7 @@ fn pairs(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<Pair>, Error> {
         Some(at) => pair(parser, word.slice(0..at), word.slice_from(at + 1)),
         None => {
             let message = format!("{:?} has no =", word.text);
-            let expected = "KEY=VALUE; a value with blanks needs quotes";
+            let expected = "KEY=VALUE; a value with spaces needs quotes";
             Err(parser.source.error(word.span(), message, expected))
         }
     };
@@ -284,7 +284,7 @@ fn transfer(
     for word in words.iter().filter(|word| word.text.contains(['"', '\''])) {
         parser.checked(word.clone()).map_err(|mut error| {
             if error.message.ends_with("without its partner") {
-                error.expected = format!("{} [\"…\", \"…\"] for names with blanks", line.name).into();
+                error.expected = format!("{} [\"…\", \"…\"] for names with spaces", line.name).into();
             }
             error
         })?;
@@ -333,7 +333,7 @@ fn part_inline(
     let first = inline.first().or(paths.first()).map(Word::span).unwrap_or_default();
     let error = |message: &str, expected: &str| Err(parser.source.error(first, message, expected));
     if inline.len() != heredocs.len() {
-        return error("a here-document that is not a source", "a name without blanks, as <<EOF");
+        return error("a here-document that is not a source", "a name without spaces, as <<EOF");
     }
     let mut names = HashSet::new();
     for heredoc in &heredocs {
