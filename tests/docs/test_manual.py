@@ -1,0 +1,95 @@
+"""The manual agrees with the program. Tiny packages with the same names stand in for the real ones."""
+
+import re
+import shutil
+import sys
+
+import buildkit
+from application import SHELL, ApplicationTest
+from manual import PAGES, commands, mentions, section
+from world import CAIRN, CHECKOUT, run
+
+PACKAGES = ["bootstrap/stage0", "core/curl", "core/gcc", "core/lz4", "core/zlib", "pallet/gcc", "pallet/python", "user/vim"]
+
+
+class Reference(ApplicationTest):
+    def test_every_documented_command_and_option_exists(self) -> None:
+        found = [(page.name, arguments) for page in PAGES for arguments in mentions(page.read_text())]
+        self.assertGreater(len(found), 100)
+        for page, arguments in found:
+            with self.subTest(page=page, command=arguments):
+                words = arguments.split()
+                depth = 2 if words[0] in ("key", "policy") else 1
+                text = self.cairn("help", *words[:depth])
+                for option in re.findall(r"(?<= )(--[a-z-]+|-[a-z])", arguments):
+                    self.assertRegex(text, rf" {option}(?![a-z-])")
+
+    def test_generated_tables_are_current(self) -> None:
+        ended = run(sys.executable, CHECKOUT / "tests/packages/figures", "--check", CAIRN=CAIRN)
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+
+
+class Guides(ApplicationTest):
+    def setUp(self) -> None:
+        super().setUp()
+        for name in PACKAGES:
+            definition = self.write(
+                f"packages/{name}/Containerfile",
+                f"# {name.split('/')[1]}: an editor.\n{SHELL}FROM scratch AS package\nCOPY --from=shell /bin /bin\n"
+                f'LABEL org.opencontainers.image.version=1\nENTRYPOINT ["/bin/echo", "{name} runs"]\n',
+            )
+            shutil.copy(shutil.which("busybox"), definition.parent)
+            self.write(f"packages/{name}/test", f"FROM {name}\nRUN echo tested\n")
+        shutil.copy(CHECKOUT / "Makefile", self.dir)
+        self.program("cairn", f'{CAIRN} "$@"')
+        self.program("make", f'{shutil.which("make")} --assume-old=builder --assume-old=tool CAIRN=cairn "$@"')
+        self.program("docker", f'{buildkit.SCRIPT} docker {buildkit.HOME} "$@"')
+        self.environment |= {"HOME": str(self.root), "PATH": f"{self.dir}/bin:{self.environment['PATH']}"}
+        self.cairn("build", "--update")
+
+    def program(self, name: str, command: str) -> None:
+        self.write(f"bin/{name}", f"#!/bin/sh\nexec {command}\n").chmod(0o755)
+
+    def follow(self, page: str, heading: str, changes: dict[str, str] | None = None, status: int = 0) -> str:
+        """Runs the commands of a section in one shell."""
+        script = "\n".join(commands(section(page, heading)))
+        self.assertTrue(script)
+        if "docker " in script:
+            self.require(buildkit.start(), "Docker")
+        # Docker runs in a chroot, without a terminal or a bridge.
+        adapted = {"load -i ": "load <", " -it ": " ", "docker run": "docker run --network=none"}
+        for old, new in (adapted | (changes or {})).items():
+            script = script.replace(old, new)
+        return self.call("bash", "-eo", "pipefail", "-c", script, status=status)
+
+    def test_the_readme_leads_to_a_running_image_and_a_dockerfile(self) -> None:
+        self.assertIn("pallet/python runs -c", self.follow("README.md", "Quick start", {"make test": "make -n test"}))
+        self.write("app/Dockerfile", re.search(r"(?s)```dockerfile\n(.*?)```", section("README.md", "Quick start"))[1])
+        self.write("app/app.py", "")
+        self.call("sh", "-c", "make out/curl.tgz && docker load <out/curl.tgz && tar -cC app . | docker build -t app -")
+        self.assertIn("pallet/python runs app.py", buildkit.docker("run", "--rm", "--network=none", "app"))
+
+    def test_a_package_is_found_built_and_run(self) -> None:
+        self.assertIn("user/vim runs", self.follow("docs/using.md", "Build and run an image"))
+
+    def test_an_image_is_reproduced_but_not_trusted(self) -> None:
+        alone = {"reproduce": "reproduce --with none"}
+        self.assertIn("equal pallet/python", self.follow("docs/using.md", "Check an image", alone, status=4))
+        self.assertIn("equal user/vim", self.follow("docs/reproduce.md", "Reproducing a build", alone))
+        self.follow("docs/reproduce.md", "Recording the result", alone)
+        self.assertIn("core/zlib", self.read("reproduced.tsv"))
+
+    def test_a_package_is_tested(self) -> None:
+        self.assertIn("\ntested", self.follow("docs/packaging.md", "The test"))
+
+    def test_sources_and_mirrors_are_set_up(self) -> None:
+        self.follow("docs/sources.md", "Sources and mirrors")
+        self.follow("docs/sources.md", "Setting a mirror")
+        self.assertIn("deb.example", (self.root / ".config/cairn/mirrors").read_text())
+
+    def test_what_is_published_can_be_pulled(self) -> None:
+        site = str(self.root / "site")
+        self.follow("docs/publishing.md", "Publishing images", {"/srv/cairn": site})
+        self.environment["CAIRN_HOME"] = str(self.root / "another")
+        changes = {"https://images.example.org": site, "cairn pull": "cairn pull --unvouched"}
+        self.assertIn("localhost/pallet/python", self.follow("docs/publishing.md", "Pulling", changes))
