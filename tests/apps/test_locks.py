@@ -10,6 +10,7 @@ import zipfile
 from pathlib import Path
 
 from application import ApplicationTest, free_port, wait_for
+from python_index import serve_index
 from world import CHECKOUT, serve
 
 
@@ -100,9 +101,9 @@ class Locks(ApplicationTest):
             archive.writestr("one-1.0.dist-info/RECORD", "")
         self.served[wheel] = (self.root / wheel).read_bytes()
         checksum = hashlib.sha256(self.served[wheel]).hexdigest()
-        index = self.write("../index/one/index.html", f'<a href="{self.mirror}/{wheel}#sha256={checksum}">a</a>')
+        del self.environment["PYPI_MIRROR"]
         self.call(sys.executable, "-m", "venv", "../venv")
-        self.environment |= {"PIP_INDEX_URL": index.parents[1].as_uri(), "PIP_CONFIG_FILE": os.devnull}
+        self.environment |= {"PIP_INDEX_URL": serve_index(wheel, self.served[wheel]), "PIP_CONFIG_FILE": os.devnull}
         self.environment["PATH"] = f"{self.root}/venv/bin:{os.environ['PATH']}"
         one = f'name = "one"\nversion = "1.0"\nwheels = [{{ url = "{self.mirror}/{wheel}"'
         needs = """[{ name = "one" }, { name = "win", marker = "sys_platform == 'win32'" }]"""

@@ -25,6 +25,7 @@ mod http;
 pub mod mirrors;
 mod proxy;
 mod public_address;
+mod pypi;
 mod registries;
 mod retry_after;
 #[cfg(feature = "https")]
@@ -78,6 +79,7 @@ pub struct Fetcher {
     apt_hosts: hosts::Hosts,
     /// Where cargo's registry keeps its crates.
     crate_template: OnceLock<Option<String>>,
+    pypi: pypi::Indexes,
     /// Made for the first download, since a build with nothing to fetch has no time for it.
     http: OnceLock<http::Client>,
 }

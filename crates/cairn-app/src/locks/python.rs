@@ -22,6 +22,8 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
         }
         files.extend(usable(context, name, python::files(package, lock.get("metadata")))?);
     }
+    let constraints: String = others.iter().copied().filter_map(constraint).collect();
+    layer.add_text("constraints.txt", &constraints)?;
     // uv lists what the project needs directly; the other formats mark each package.
     let is_main = |package: &&Value| {
         package.get("groups").is_none() || list(package, "groups").contains(&"main".into())
@@ -31,17 +33,14 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
         false => others.into_iter().filter(is_main).collect(),
     };
     let is_own = |wanted: &Value| own.iter().any(|package| field(package, "name") == field(wanted, "name"));
-    finish(
-        context,
-        layer,
-        &files,
-        wanted.into_iter().filter(|wanted| !is_own(wanted)).map(requirement).collect(),
-    )
+    let requirements = wanted.into_iter().filter(|wanted| !is_own(wanted)).map(requirement);
+    finish(context, layer, &files, requirements.chain(["--constraint constraints.txt".to_owned()]).collect())
 }
 
 /// A `requirements.txt` with hashes. It has no file names, so the index is asked for them.
 pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
     let (mut files, mut requirements) = (Vec::new(), Vec::new());
+    let scratch = context.store.tmp_dir()?;
     for line in text.replace("\r\n", "\n").replace("\\\n", " ").lines() {
         let mut parts = line.split('#').next().unwrap_or_default().split("--hash").map(str::trim);
         let requirement = parts.next().unwrap_or_default();
@@ -63,7 +62,7 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
             .split(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c))
             .next()
             .unwrap_or_default();
-        let known = context.fetcher.pypi_files(name)?;
+        let known = context.fetcher.pypi_files(name, &scratch.path().join("index"))?;
         // Otherwise an index could choose what is installed, by leaving a file out.
         let named = |hash: &Digest| -> Attempt<_> {
             let (file, _) = known
@@ -114,6 +113,13 @@ fn requirement(package: &Value) -> String {
         .filter(|(_, text, _)| !text.is_empty())
         .flat_map(|(before, text, after)| [*before, text, after])
         .collect()
+}
+
+/// uv can lock several versions of a package, each for certain environments.
+fn constraint(package: &Value) -> Option<String> {
+    let markers: Vec<&str> = list(package, "resolution-markers").iter().filter_map(Value::as_str).collect();
+    let (name, version) = (field(package, "name"), field(package, "version"));
+    (!markers.is_empty()).then(|| format!("{name}=={version} ; {}\n", markers.join(" or ")))
 }
 
 fn finish(

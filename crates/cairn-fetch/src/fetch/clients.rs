@@ -65,7 +65,7 @@ pub(super) fn pip_index(name: &str) -> Result<String, AttemptError> {
 }
 
 /// The first address in a client's words that ends with this file.
-fn address(said: &str, file: &str) -> Result<String, AttemptError> {
+pub(super) fn address(said: &str, file: &str) -> Result<String, AttemptError> {
     let words = said.split_whitespace().map(|word| word.split('#').next().unwrap_or(word));
     let fits = |word: &&str| super::is_http(word) && super::file_name(word) == file;
     let missing = || AttemptError::Client("the registry has no such file".to_owned());

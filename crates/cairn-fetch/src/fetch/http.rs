@@ -311,7 +311,7 @@ fn size(part: &Path) -> u64 {
 }
 
 /// Where a redirect from `url` leads.
-fn redirected(url: &str, to: &str) -> String {
+pub(super) fn redirected(url: &str, to: &str) -> String {
     let scheme = url.find("://").map_or(0, |at| at + 3);
     let path = url[scheme..].find(['/', '?', '#']).map_or(url.len(), |at| scheme + at);
     let folder = url[path..].split(['?', '#']).next().unwrap_or_default();

@@ -26,7 +26,7 @@ impl Fetcher {
         match registry {
             Registry::Crates => self.crate_file(&entry, checksum, part, &mut download),
             Registry::Tree => history::archive(&self.tree, entry.name, part),
-            Registry::Pypi => download(&clients::pip_url(&entry)?),
+            Registry::Pypi => download(&self.pypi_url(&entry, &part.with_extension("index"))?),
             Registry::Npm => {
                 match clients::npm_registry(entry.name).map(|base| download(&format!("{base}/{path}"))) {
                     None | Some(Err(AttemptError::Status { code: 400..=404, .. })) => {
@@ -78,16 +78,6 @@ impl Fetcher {
         }
         let list = clients::ask(Registry::Npm, &["view", name, "versions", "--json"])?;
         Ok(list.split('"').skip(1).step_by(2).map(str::to_owned).collect())
-    }
-
-    /// The names of all files of a Python project, each with the hash that the index states.
-    pub fn pypi_files(&self, name: &str) -> Result<Vec<(String, Digest)>, AttemptError> {
-        let said = clients::pip_index(name)?;
-        let file = |word: &str| {
-            let (url, hash) = word.split_once("#sha256=")?;
-            Some((super::file_name(url).to_owned(), cairn_core::text::hash(hash)?))
-        };
-        Ok(said.split_whitespace().filter_map(file).collect())
     }
 
     /// The versions of a Python project that are not yanked, each with the names of its files.
