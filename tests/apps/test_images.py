@@ -100,6 +100,16 @@ class Images(ApplicationTest):
         (self.dir / "layout/blobs/sha256" / sha256(right)[7:]).write_bytes(wrong)
         self.assertIn(sha256(right), self.refused(image))
 
+    def test_a_pinned_image_can_replace_a_packages_starting_compiler(self) -> None:
+        self.write("packages/bootstrap/start/Containerfile", "FROM scratch\nCOPY result /\n")
+        self.write("packages/bootstrap/start/result", "1").chmod(0o644)
+        self.write("packages/core/top/Containerfile", "FROM scratch\nCOPY --from=bootstrap/start /result /\n")
+        self.cairn("build", "--update")
+        for result, status in ("1", 0), ("2", 3):
+            image = self.image(layer("other=1", f"result={result}"))
+            option = f"--build-context=bootstrap/start=localhost/a/b@{image['digest']}"
+            self.cairn("build", option, "core/top", status=status, CAIRN_IMAGES="layout")
+
     def test_this_repositorys_definitions_use_no_foreign_image(self) -> None:
         files = [file for name in ("Containerfile", "*test") for file in CHECKOUT.glob(f"packages/*/*/{name}")]
         self.assertGreater(len(files), 100)
