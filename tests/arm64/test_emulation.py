@@ -45,7 +45,7 @@ class Emulation(ApplicationTest):
         host = ["unshare", "--mount", "sh", "-c", "mount -t binfmt_misc -o ro none /mnt && ls /mnt"]
         before = subprocess.run(host, capture_output=True, check=False).stdout
         out = self.files(ARM)
-        self.assertEqual((out / "seen").read_text().split(), "arm64 arm64 aarch64 CPU part : 0xd03".split())
+        self.assertEqual((out / "seen").read_text().split(), ["arm64", "arm64", "aarch64", "CPU", "part", ":", "0xd03"])
         self.assertEqual(os.listdir(out / "dev"), [])
         self.assertEqual(subprocess.run(host, capture_output=True, check=False).stdout, before)
         self.assertIn("aarch64", self.cairn(ARM, "shell", ".", "--", "uname", "-m"))
