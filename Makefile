@@ -5,7 +5,7 @@
 #   make reproduce            rebuild every package under other conditions, compare
 #   make clean reproduce      the same from nothing: what they need is rebuilt too
 #   make sign / make verify   vote for all new images with one signature (set CAIRN_PERSON) / count the votes
-#   make test                 every test;  make check: no slow ones;  make quick: seconds, while you edit
+#   make test                 the tests;  make test-slow: the suites that take minutes;  make quick: seconds, while you edit
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/releasing.md)
 #   make bench                time cairn beside Docker and Buildah, and write docs/performance.md
@@ -22,7 +22,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify test check quick dist release bench clean tool builder remote
+.PHONY: all build reproduce sign verify test test-slow check quick dist release bench clean tool builder remote
 .DEFAULT_GOAL := all
 
 all: build
@@ -74,11 +74,11 @@ sign: tool
 verify: tool
 	$(CAIRN) verify $(CAIRN_FLAGS)
 
-test:
-	tests/run
-
-check:
+test check:
 	tests/run --fast
+
+test-slow:
+	tests/run --slow
 
 quick:
 	cargo fmt --all --check
