@@ -228,8 +228,7 @@ impl Search<'_> {
 
     fn tree(&self) -> Result<Catalogue> {
         let missing = || {
-            Failure::usage("there is no publisher to take images from")
-                .hint("add --from ADDRESS --root FINGERPRINT")
+            Failure::usage("no image publisher is configured").hint("add --from ADDRESS --root FINGERPRINT")
         };
         (self.at_hand)().filter(|_| self.root.is_none()).ok_or_else(missing)
     }

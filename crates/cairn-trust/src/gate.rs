@@ -57,7 +57,7 @@ pub struct Gate {
 pub struct Side<'a> {
     pub tree: &'a Tree,
     pub digests: &'a Digests,
-    /// A package is no better than the images that it pins.
+    /// A package inherits the worst verdict of the images that it pins.
     pub pins: BTreeMap<Name, Vec<Pin>>,
 }
 
