@@ -161,7 +161,11 @@ class World:
         image = self.recorded(name)
         self.cairn("dan", "build", name)
         self.record(name, f"sha256:{os.urandom(32).hex()}")
+        # Against a random digest his settled disputes count as open, and cairn would not sign another.
+        earlier = [file.rename(file.with_suffix(".aside")) for file in list(self.tree.glob("signatures/*/*/dan.*.dispute.sig"))]
         self.cairn("dan", "sign", name)
+        for number, file in enumerate(earlier):
+            file.rename(file.with_name(f"dan.{number}.dispute.sig"))
         self.record(name, image)
 
     def verify(self, *images: str) -> list[dict]:
