@@ -1,12 +1,13 @@
 """A Python index with one file. Like PyPI, it answers pip in JSON and other clients in HTML."""
 
+import base64
 import hashlib
 import http.server
 import json
 import threading
 
 
-def serve_index(file: str, content: bytes) -> str:
+def serve_index(file: str, content: bytes, login: str = "") -> str:
     checksum, url = hashlib.sha256(content).hexdigest(), f"../../files/{file}"
     json_type = "application/vnd.pypi.simple.v1+json"
 
@@ -15,6 +16,8 @@ def serve_index(file: str, content: bytes) -> str:
             pass
 
         def do_GET(self) -> None:
+            if login and self.headers["Authorization"] != f"Basic {base64.b64encode(login.encode()).decode()}":
+                return self.send_error(401)
             kind, body = "text/html", f'<a href="{url}#sha256={checksum}">{file}</a>'.encode()
             if self.path == f"/files/{file}":
                 kind, body = "application/zip", content
@@ -29,4 +32,4 @@ def serve_index(file: str, content: bytes) -> str:
 
     server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     threading.Thread(target=server.serve_forever, daemon=True).start()
-    return f"http://127.0.0.1:{server.server_port}/simple"
+    return f"http://{login and login + '@'}127.0.0.1:{server.server_port}/simple"

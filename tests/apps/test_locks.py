@@ -92,6 +92,18 @@ class Locks(ApplicationTest):
         self.call("npm", "ci", "--offline", "--no-audit", "--no-update-notifier", "--registry", self.mirror)
         self.assertEqual(self.call("node", "-e", "require('@a/one')"), "one\n")
 
+    def use_index(self, url: str) -> None:
+        del self.environment["PYPI_MIRROR"]
+        self.call(sys.executable, "-m", "venv", "../venv")
+        self.environment |= {"PIP_INDEX_URL": url, "PIP_CONFIG_FILE": os.devnull}
+        self.environment["PATH"] = f"{self.root}/venv/bin:{os.environ['PATH']}"
+
+    def test_a_private_index_provides_a_wheel_that_the_hosts_pip_cannot_use(self) -> None:
+        wheel, content = "one-1.0-cp313-cp313-musllinux_1_2_x86_64.whl", b"a wheel"
+        self.use_index(serve_index(wheel, content, login="ann:secret"))
+        self.write("requirements.txt", f"one==1.0 --hash=sha256:{hashlib.sha256(content).hexdigest()}\n")
+        self.assertEqual(next(self.provided("python-lock").rglob(wheel)).read_bytes(), content)
+
     def test_pip_installs_from_the_lock_files_of_uv_and_pip(self) -> None:
         wheel = "one-1.0-py3-none-any.whl"
         with zipfile.ZipFile(self.root / wheel, "w") as archive:
@@ -101,10 +113,7 @@ class Locks(ApplicationTest):
             archive.writestr("one-1.0.dist-info/RECORD", "")
         self.served[wheel] = (self.root / wheel).read_bytes()
         checksum = hashlib.sha256(self.served[wheel]).hexdigest()
-        del self.environment["PYPI_MIRROR"]
-        self.call(sys.executable, "-m", "venv", "../venv")
-        self.environment |= {"PIP_INDEX_URL": serve_index(wheel, self.served[wheel]), "PIP_CONFIG_FILE": os.devnull}
-        self.environment["PATH"] = f"{self.root}/venv/bin:{os.environ['PATH']}"
+        self.use_index(serve_index(wheel, self.served[wheel]))
         one = f'name = "one"\nversion = "1.0"\nwheels = [{{ url = "{self.mirror}/{wheel}"'
         needs = """[{ name = "one" }, { name = "win", marker = "sys_platform == 'win32'" }]"""
         for file, text in {

@@ -42,7 +42,7 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 
 pub use clients::cargo::{DEFAULT_SOURCE, resolve as resolve_crates};
-pub use clients::{client, has_client};
+pub use clients::{client, has_client, is_program};
 pub use error::{Attempt, AttemptError, FetchError};
 pub use hosts::MAX_DOWNLOADS;
 use http::Named;

@@ -7,6 +7,7 @@
 //! npm config get registry              prints the base of most files
 //! npm view NAME@VERSION dist.tarball   prints the URL of any other
 //! pip index versions NAME -vv          prints the URLs of all its files
+//! pip config list                      prints the login of an index
 //! ```
 
 pub(super) mod cargo;
@@ -16,7 +17,7 @@ use cairn_core::plan::{Entry, Registry};
 use std::collections::BTreeMap;
 use std::env;
 use std::io;
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::{Mutex, PoisonError};
 
 /// The program that downloads from a registry.
@@ -60,8 +61,16 @@ pub(super) fn pip_url(entry: &Entry<'_>) -> Result<String, AttemptError> {
 
 /// All that pip says about a project's versions and files.
 pub(super) fn pip_index(name: &str) -> Result<String, AttemptError> {
-    let options = ["-vv", "--pre", "--ignore-requires-python", "--disable-pip-version-check"];
-    ask(Registry::Pypi, &[&["index", "versions", name], &options[..]].concat())
+    ask(Registry::Pypi, &pip_index_arguments(name))
+}
+
+/// The same even if pip fails, as it does when no file suits this machine. It has named its indexes by then.
+pub(super) fn pip_search_log(name: &str) -> String {
+    run(Registry::Pypi, &pip_index_arguments(name)).map(|(_, said)| said).unwrap_or_default()
+}
+
+fn pip_index_arguments(name: &str) -> [&str; 7] {
+    ["index", "versions", name, "-vv", "--pre", "--ignore-requires-python", "--disable-pip-version-check"]
 }
 
 /// The first address in a client's words that ends with this file.
@@ -72,12 +81,21 @@ pub(super) fn address(said: &str, file: &str) -> Result<String, AttemptError> {
     words.into_iter().find(fits).map(str::to_owned).ok_or_else(missing)
 }
 
-fn is_program(name: &str) -> bool {
+/// Whether a directory in `PATH` has this program.
+pub fn is_program(name: &str) -> bool {
     env::var_os("PATH").is_some_and(|path| env::split_paths(&path).any(|folder| folder.join(name).is_file()))
 }
 
-/// What the client prints on both streams. It runs in `/`, where no project changes what it does.
+/// What the client prints on both streams, if it succeeds.
 pub(super) fn ask(registry: Registry, arguments: &[&str]) -> Result<String, AttemptError> {
+    match run(registry, arguments)? {
+        (status, said) if status.success() => Ok(said),
+        (_, said) => Err(AttemptError::Client(format!("{}: {}", client(registry), reason(&said)))),
+    }
+}
+
+/// The client runs in `/`, where no project changes what it does.
+fn run(registry: Registry, arguments: &[&str]) -> Result<(ExitStatus, String), AttemptError> {
     // A client takes about 100 MB, and dozens of downloads may want one.
     static RUNNING: [Mutex<()>; Registry::ALL.len()] = [const { Mutex::new(()) }; Registry::ALL.len()];
     let _alone = RUNNING[registry as usize].lock();
@@ -98,10 +116,7 @@ pub(super) fn ask(registry: Registry, arguments: &[&str]) -> Result<String, Atte
         })?;
     let said =
         String::from_utf8_lossy(&output.stdout).into_owned() + &String::from_utf8_lossy(&output.stderr);
-    match output.status.success() {
-        true => Ok(said),
-        false => Err(AttemptError::Client(format!("{program}: {}", reason(&said)))),
-    }
+    Ok((output.status, said))
 }
 
 /// A client's own reason: the first line that says that it is one.

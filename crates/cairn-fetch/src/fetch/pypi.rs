@@ -4,7 +4,7 @@
 use super::http::{Named, redirected};
 use super::{AttemptError, Fetcher, clients, file_name, is_http};
 use cairn_core::digest::Digest;
-use cairn_core::plan::Entry;
+use cairn_core::plan::{Entry, Registry};
 use cairn_core::text;
 use std::collections::BTreeMap;
 use std::fs;
@@ -40,8 +40,7 @@ impl Fetcher {
 
     fn links(&self, name: &str, scratch: &Path) -> String {
         let name = name.to_ascii_lowercase().replace(['_', '.'], "-");
-        let bases =
-            self.pypi.bases.get_or_init(|| bases(&clients::pip_index(&name).unwrap_or_default(), &name));
+        let bases = self.pypi.bases.get_or_init(|| bases(&clients::pip_search_log(&name), &name));
         let read = |base: &String| {
             let url = format!("{base}{name}/");
             let result = self.http().download(&url, Named::ByUser, scratch, &mut |_| {});
@@ -63,17 +62,45 @@ impl Fetcher {
     }
 }
 
-/// pip lists each page as `* URL`. It masks passwords, so an index that needs one is left to pip.
+/// pip lists each page as `* URL`.
 fn bases(output: &str, name: &str) -> Vec<String> {
     let urls =
         output.lines().filter_map(|line| line.strip_prefix("* ")?.strip_suffix('/')?.strip_suffix(name));
-    urls.filter(|url| is_http(url) && !url.contains("****")).map(str::to_owned).collect()
+    urls.filter(|url| is_http(url)).filter_map(unmask).collect()
 }
 
-/// Mirrors link to their files as `../../packages/…`.
+/// pip masks passwords in its log, but not in its settings.
+fn unmask(url: &str) -> Option<String> {
+    let Some((start, rest)) = url.split_once("****@") else { return Some(url.to_owned()) };
+    let settings = clients::ask(Registry::Pypi, &["config", "list"]).ok()?.replace("\\n", " ");
+    let mut urls = settings.split(['\'', ' ']).map(|word| format!("{}/", word.trim_end_matches('/')));
+    urls.find(|url| url.starts_with(start) && url.ends_with(&format!("@{rest}")))
+}
+
+/// Mirrors link to their files as `../../packages/…`. A link to the page's host gets the page's login.
 fn resolve(page: &str, target: &str) -> String {
+    let origin = redirected(page, "/");
+    if let Some(path) = target.strip_prefix(&text::redact(&origin)) {
+        return origin + path;
+    }
     match (target.strip_prefix("../"), page.trim_end_matches('/').rsplit_once('/')) {
         (Some(rest), Some((parent, _))) => resolve(&format!("{parent}/"), rest),
         _ => redirected(page, target),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_login_of_an_index_goes_only_to_its_host() {
+        let page = "https://ann:secret@index.example/simple/one/";
+        for target in ["../../one.whl", "/one.whl", "https://index.example/one.whl"] {
+            assert_eq!(resolve(page, target), "https://ann:secret@index.example/one.whl");
+        }
+        for target in ["https://index.example.other.example/one.whl", "http://index.example/one.whl"] {
+            assert_eq!(resolve(page, target), target);
+        }
     }
 }
