@@ -10,7 +10,7 @@ use cairn_core::json::Value;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::platform::Platform;
 use cairn_core::store::TempDir;
-use cairn_fetch::fetch::{client, debian, has_client};
+use cairn_fetch::fetch::{client, debian, has_client, is_program};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
 use std::path::Path;
@@ -23,7 +23,7 @@ pub fn run(global: &Global, output: Output) -> Result<()> {
         checks.push(cairn_sandbox::probe_emulation(&dir));
     }
     checks.extend(sources(global));
-    checks.push(store);
+    checks.extend([store, network()]);
     checks.extend([Foreign::Docker, Foreign::Podman, Foreign::Buildah].map(engine));
     for check in &checks {
         show(check, output);
@@ -112,6 +112,18 @@ fn store(global: &Global) -> (Check, Option<TempDir>) {
         }
     };
     (Check { name: "store", found, ok: place.is_some(), fix }, place)
+}
+
+fn network() -> Check {
+    let (found, fix) = match (is_program("passt"), Path::new("/dev/net/tun").exists()) {
+        (true, true) => ("through passt", None),
+        (false, _) => ("passt is not installed", Some("apt-get install passt")),
+        (true, false) => {
+            ("/dev/net/tun is missing", Some("modprobe tun; in Docker, add --device /dev/net/tun"))
+        }
+    };
+    let fix = fix.map(|fix| format!("{fix}   (only for --allow-network)"));
+    Check { name: "network for applications", found: found.to_owned(), ok: true, fix }
 }
 
 /// Another engine is a second witness, not a need.
