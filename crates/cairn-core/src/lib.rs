@@ -19,6 +19,7 @@ pub mod parallel;
 mod path;
 pub mod plan;
 pub mod platform;
+pub mod ports;
 pub mod report;
 pub mod store;
 pub mod tar;

@@ -48,7 +48,7 @@ pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Res
 pub fn unknown(tree: &Tree, text: &str) -> Failure {
     if let Ok(Some(name)) = among(tree.unported.iter(), text) {
         return Failure::usage(format!("{name} is not ported to {}", tree.platform))
-            .hint(format!("to try it, add it to {}", cairn_core::tree::PORTED));
+            .hint(format!("to try it, add it to {}", cairn_core::ports::PORTED));
     }
     let failure = Failure::usage(format!("there is no package {text}"));
     let near: Vec<&str> = if text.contains('/') {

@@ -139,7 +139,7 @@ pub fn targets(tree: &Tree, given: &Names) -> Result<Vec<Name>> {
     }
     if tree.packages.is_empty() && tree.broken.is_empty() && !tree.unported.is_empty() {
         return Err(Failure::failed(format!("no package is ported to {}", tree.platform))
-            .hint(format!("to try one, add it to {}", cairn_core::tree::PORTED)));
+            .hint(format!("to try one, add it to {}", cairn_core::ports::PORTED)));
     }
     let all = tree.packages.keys().filter(|name| !name.is_test());
     let sound =

@@ -7,10 +7,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use super::{Name, StatCache, Tree, read_text};
 use crate::digests::Digests;
 use crate::failure::{Failure, Result, doing};
 use crate::platform::{ARGUMENT, CROSS, Platform};
+use crate::tree::{Name, StatCache, Tree, read_text};
 
 /// One package on a line; `#` begins a comment.
 pub const PORTED: &str = "ported-arm64.txt";
