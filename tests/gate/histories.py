@@ -104,11 +104,10 @@ class History:
         self.snapshot(name)
 
     def vouch(self, *names: str) -> None:
-        images = [image for image in self.model.current() if image.name in names and not image.vouched]
-        if images:
-            self.world.vouch(*(image.name for image in images))
-        for image in images:
-            image.vouched = True
+        for image in self.model.current():
+            if image.name in names and not image.vouched:
+                memo.vouch(self.world, image.name, image.digest)
+                image.vouched = True
 
     def snapshot(self, _: str) -> None:
         self.perhaps_kill("ada", "sign", "--snapshot")

@@ -1,23 +1,24 @@
-"""Asks gpg and skopeo each distinct question once. cairn, which is what is tested, runs every time."""
+"""Asks gpg and skopeo each distinct question once, and signs each image's votes once. All other commands run every time."""
 
 import hashlib
 import json
 import re
 import shutil
+from pathlib import Path
 
 from world import ENVIRONMENT, WORK, World, published
 
-# The keyring never changes, and each statement contains its time. Only votes recur, which are signed with TZ set.
+# The keyring never changes.
 GPG = """#!/bin/sh
-case "$* $TZ" in
+case "$*" in
 *--list-keys*) for key; do :; done ;;
-*--sign*UTC) IFS= read -r input; key=$(printf %s "$* $input" | LD_PRELOAD= sha256sum) ;;
 *) exec {gpg} "$@" ;;
 esac
 answer="$0.$key"
-[ -e "$answer" ] || {{ printf %s "$input" | {gpg} "$@" >"$answer.$$" && mv "$answer.$$" "$answer"; }} || exit
-LD_PRELOAD= exec cat "$answer"
+[ -e "$answer" ] || {{ {gpg} "$@" >"$answer.$$" && mv "$answer.$$" "$answer"; }} || exit
+while IFS= read -r line; do printf '%s\\n' "$line"; done <"$answer"
 """
+VOTES: dict[str, dict[Path, bytes]] = {}
 SKOPEO_ANSWERS: dict[bytes, bool] = {}
 
 
@@ -27,6 +28,16 @@ def remember_gpg() -> None:
     script.write_text(GPG.format(gpg=shutil.which("gpg")))
     script.chmod(0o755)
     ENVIRONMENT["PATH"] = f"{script.parent}:{ENVIRONMENT['PATH']}"
+
+
+def vouch(world: World, name: str, image: str) -> None:
+    if image not in VOTES:
+        before = set(world.tree.glob("signatures/*/*/*.sig"))
+        world.vouch(name)
+        VOTES[image] = {file: file.read_bytes() for file in set(world.tree.glob("signatures/*/*/*.sig")) - before}
+    for file, content in VOTES[image].items():
+        file.parent.mkdir(exist_ok=True)
+        file.write_bytes(content)
 
 
 def policy_for(world: World, image: str) -> object:

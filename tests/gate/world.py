@@ -11,7 +11,6 @@ import shutil
 import subprocess
 import tempfile
 import threading
-import time
 from collections.abc import Callable
 from pathlib import Path
 
@@ -83,12 +82,6 @@ def published(path: str) -> bytes | None:
 HOST = serve(published)
 
 
-@functools.cache
-def voting_time() -> str:
-    """All votes bear one time, so a vote for the same image has the same bytes in every world."""
-    return time.strftime("%F %T", time.gmtime())
-
-
 class World:
     """core/top contains core/base. There is one world at a time; each person has a store in it."""
 
@@ -110,8 +103,6 @@ class World:
         clock = {}
         if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
             clock = FAKETIME | {"FAKETIME": f"+{self.days}d"}
-        elif "--vote" in words:
-            clock = FAKETIME | {"FAKETIME": voting_time(), "TZ": "UTC"}
         killer = ["timeout", "--signal=KILL", f"{kill_after:.4f}"] if kill_after else []
         return run(*killer, CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
 
