@@ -1,0 +1,20 @@
+# `cairn build -o out .` writes the image for nitro-cli, its PCRs, and the same kernel and initramfs for qemu.
+FROM pallet/rust-dev AS build
+COPY --from=user/eif_build . /
+COPY --from=user/enclave-init /bin/init /src/
+COPY --from=user/gen_init_cpio . /
+COPY --from=user/linux-nitro /bzImage /linux.config /out/
+COPY hello.rs initramfs.list /src/
+WORKDIR /out
+RUN rustc -O -C target-feature=+crt-static -C strip=symbols /src/hello.rs -o /src/hello
+RUN gen_init_cpio -t 0 /src/initramfs.list > initramfs \
+ && eif_build \
+      --kernel bzImage \
+      --kernel_config linux.config \
+      --ramdisk initramfs \
+      --cmdline 'console=ttyS0 panic=1 pci=off reboot=k nit.target=/hello' \
+      --output hello.eif \
+      --pcrs_output hello.pcrs
+
+FROM scratch
+COPY --from=build /out /
