@@ -7,7 +7,7 @@ import sys
 import buildkit
 from application import SHELL, ApplicationTest
 from manual import PAGES, commands, mentions, section
-from world import CAIRN, CHECKOUT, run
+from world import CAIRN, CHECKOUT, HOST, TOP, World, run, signed
 
 PACKAGES = ["bootstrap/stage0", "core/curl", "core/gcc", "core/lz4", "core/zlib", "pallet/gcc", "pallet/python", "user/vim"]
 
@@ -60,7 +60,8 @@ class Guides(ApplicationTest):
         adapted = {"load -i ": "load <", " -it ": " ", "docker run": "docker run --network=none"}
         for old, new in (adapted | (changes or {})).items():
             script = script.replace(old, new)
-        return self.call("bash", "-eo", "pipefail", "-c", script, status=status)
+        # bash -e ignores a failure before &&.
+        return self.call("bash", "-eo", "pipefail", "-c", script.replace(" && ", "\n"), status=status)
 
     def test_the_readme_leads_to_a_running_image_and_a_dockerfile(self) -> None:
         self.assertIn("pallet/python runs -c", self.follow("README.md", "Quick start", {"make test": "make -n test"}))
@@ -78,6 +79,49 @@ class Guides(ApplicationTest):
         self.assertIn("equal user/vim", self.follow("docs/reproduce.md", "Reproducing a build", alone))
         self.follow("docs/reproduce.md", "Recording the result", alone)
         self.assertIn("core/zlib", self.read("reproduced.tsv"))
+
+    def test_a_dockerfile_is_pinned_run_reproduced_and_signed(self) -> None:
+        fingerprint = re.search("sha256:[0-9a-f]{64}", World(signed()).cairn("ada", "policy", "show"))[0]
+        self.dir = self.root / "hello"
+        self.write(".dockerignore", ".git\ndigests\nsignatures\nsnapshots\ntrust\n")
+        self.with_shell(f'COPY --from={TOP} /file /\nCMD ["cat", "/file"]')
+        self.call("git", "init")
+        for person in ["ada", "bob", "dan"] * 2:
+            self.cairn("policy", "setup", person, "--organisation", person, "--gpg", f"{person}@example.org")
+        commit = "git add . && git -c user.name=ada -c user.email=ada@example.org commit -m signed"
+        changes = {
+            "images.example.org": HOST,
+            "sha256:FINGERPRINT": fingerprint,
+            "reproduce": "reproduce --with none",
+            "--snapshot": f"--snapshot\n{commit}\nexport CAIRN_HOME=$CAIRN_HOME-next",
+        }
+        output = self.follow("docs/applications.md", "From a Dockerfile to a signed image", changes)
+        self.assertRegex(output, rf"(?s){TOP} 1.*equal app/main.*trusted")
+
+    def test_an_archive_becomes_a_recorded_package(self) -> None:
+        workbench = self.write(
+            "packages/core/workbench/Containerfile",
+            f"{SHELL}COPY --chmod=755 install make /bin/\nRUN mkdir -pm 777 /home/user /tmp\nUSER 1000:1000\nWORKDIR /home/user\n",
+        )
+        shutil.copy(shutil.which("busybox"), workbench.parent)
+        shutil.copytree(self.dir / "packages/bootstrap/stage0", self.dir / "packages/bootstrap/stage3")
+        self.write("packages/core/workbench/make", "#!/bin/sh\ncase $* in *install) install -D hello rootfs/usr/bin/hello ;; esac\n")
+        # Debian's busybox lacks install.
+        self.write("packages/core/workbench/install", '#!/bin/sh\nmkdir -p "${3%/*}" && cp "$2" "$3"\n')
+        finish = self.write("packages/core/finish/Containerfile", "FROM scratch\nCOPY --chmod=755 finish /bin/\n")
+        shutil.copy(CHECKOUT / "packages/core/finish/finish", finish.parent)
+        self.write("hello-1.0/Makefile", "")
+        self.write("hello-1.0/hello", "#!/bin/sh\necho Hello 1.0\n").chmod(0o755)
+        shutil.copy(CHECKOUT / "LICENSE", self.dir / "hello-1.0")
+        self.call("tar", "cf", "hello-1.0.tar", "hello-1.0")
+        self.cairn("build", "--update")
+        edit = "sed -i 's/<[^<>]*>/hello/g' packages/user/hello/*"
+        changes = {
+            "hello hello": f"hello hello-1.0.tar --url https://hello.example/hello-1.0.tar\n{edit}",
+            "reproduce": "reproduce --with none",
+        }
+        self.assertIn("equal user/hello", self.follow("docs/packaging.md", "Adding a package", changes))
+        self.assertIn(" hello 1.0\n", self.read("digests/user.txt"))
 
     def test_a_package_is_tested(self) -> None:
         self.assertIn("\ntested", self.follow("docs/packaging.md", "The test"))
