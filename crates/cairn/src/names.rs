@@ -9,6 +9,9 @@ use std::path::Path;
 /// Packages that are ready to run: a short name means one of them first.
 const READY: &str = "pallet";
 
+/// Released before they had a pallet, so scripts expect their short names to mean `user/NAME`.
+const OLDER_THAN_PALLET: [&str; 2] = ["caddy", "haproxy"];
+
 /// Lists of sources, named after their program: a short name means one of them last.
 const SOURCES: [&str; 2] = ["crates", "modules"];
 
@@ -26,7 +29,8 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
 
 /// The one of these packages that a whole, flat or short name means.
 pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
-    let readings = [text.parse(), Name::from_flat(text), format!("{READY}/{text}").parse()];
+    let group = if OLDER_THAN_PALLET.contains(&text) { "user" } else { READY };
+    let readings = [text.parse(), Name::from_flat(text), format!("{group}/{text}").parse()];
     if let Some(name) = readings.into_iter().flatten().find(|name| all.clone().any(|known| known == name)) {
         return Ok(Some(name));
     }
@@ -112,6 +116,12 @@ mod tests {
         let tree = tree(&["modules/age", "user/age", "crates/just"]);
         assert_eq!(find(&tree, "age").expect("one program").as_str(), "user/age");
         assert_eq!(find(&tree, "just").expect("one package").as_str(), "crates/just");
+    }
+
+    #[test]
+    fn a_new_pallet_does_not_take_a_released_short_name() {
+        let tree = tree(&["pallet/haproxy", "user/haproxy"]);
+        assert_eq!(find(&tree, "haproxy").expect("the program").as_str(), "user/haproxy");
     }
 
     #[test]
