@@ -1,4 +1,4 @@
-from containers import LOCKED_DOWN, ServiceTest
+from containers import LOCKED_DOWN, ServiceTest, run
 
 
 class Valkey(ServiceTest):
@@ -28,9 +28,11 @@ class Memcached(ServiceTest):
 
     def test_a_memory_file_keeps_the_cache_over_a_restart(self) -> None:
         options = [*LOCKED_DOWN, "--stop-signal=SIGUSR1", f"--volume={self.directory(owner='11211')}:/data"]
-        for request, answer in ("set a 0 0 2\r\n41", "STORED"), ("incr a 1", "42"):
+        files = self.directory({"answer": "42"})
+        for client, output in ("memccp", ""), ("memccat", "42"):
             server = self.start(*options, command=["--memory-file=/data/cache"])
-            self.assertEqual(server.exec("nc", "127.0.0.1", "11211", stdin=f"{request}\r\nquit\r\n"), answer)
+            network = ["nsenter", "--net", f"--target={server.state('Pid')}"]
+            self.assertEqual(run(*network, client, "--servers=127.0.0.1", "answer", cwd=files), output)
             self.stop(server)
 
     def test_it_stops_cleanly(self) -> None:
