@@ -70,12 +70,16 @@ impl Linter<'_> {
         }
     }
 
-    /// Dependencies stand together, sorted, each once.
+    /// Dependencies stand together, sorted, each once. Where the order matters, a comment says why and starts a new group.
     pub(super) fn dependencies(&mut self) {
         let mut found = Vec::new();
         for stage in &self.recipe.stages {
             let mut before: Option<&str> = None;
             for line in &stage.instructions {
+                let above = self.recipe.text[..line.span.start as usize].trim_end().lines().next_back();
+                if above.is_some_and(|above| above.trim_start().starts_with('#')) {
+                    before = None;
+                }
                 let Some(name) = dependency(&line.kind) else {
                     before = None;
                     continue;
@@ -86,7 +90,8 @@ impl Linter<'_> {
                     }
                     Some(before) if before > name => {
                         let message = format!("{name} should come before {before}");
-                        found.push((line.span, message, "dependencies sorted by name".to_owned()));
+                        let hint = "dependencies sorted by name, or a comment above this line that explains the order";
+                        found.push((line.span, message, hint.to_owned()));
                     }
                     _ => {}
                 }

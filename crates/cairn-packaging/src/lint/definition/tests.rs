@@ -93,6 +93,11 @@ fn each_bad_habit_is_found() {
         ),
         (
             "COPY --from=core/gcc . /\n",
+            "COPY --from=core/gcc . /\n# It replaces sh.\nCOPY --from=core/bash . /\n",
+            &[],
+        ),
+        (
+            "COPY --from=core/gcc . /\n",
             "COPY --from=core/gcc / /\nCOPY --from=core/gcc . /\n",
             &["8 sorted: core/gcc a second time"],
         ),
