@@ -17,7 +17,7 @@ mod debian;
 pub mod edit;
 pub mod plan;
 mod registry;
-mod upstream;
+pub(crate) mod upstream;
 
 use crate::Context;
 use crate::new::locked;

@@ -130,7 +130,7 @@ impl Planner<'_> {
         );
         if moves_version {
             self.test(package, &version, &renames);
-            self.pallets(package, &version, &renames);
+            self.repackagers(package, &version, &renames);
             self.lists(package, &version, &swaps[0])?;
         }
         Ok(())
@@ -248,21 +248,24 @@ impl Planner<'_> {
         }
     }
 
-    /// A pallet has the version of the part with its name or, without one, of any part.
-    fn pallets(&mut self, part: &Package, version: &Pair, renames: &[Pair]) {
+    /// What repackages `part` has the version of the part with its name or, without one, of any part.
+    fn repackagers(&mut self, part: &Package, version: &Pair, renames: &[Pair]) {
         let tree = self.context.tree;
-        for name in tree.dependents(&part.name).into_iter().filter(|name| name.group() == "pallet") {
-            let pallet = &tree.packages[name];
-            let main = pallet.dependencies().into_iter().find(|part| part.base() == name.base());
-            if main.is_none_or(|main| *main == part.name)
-                && edit::version(&pallet.recipe.text) == Some(&version.0)
+        for name in tree.dependents(&part.name) {
+            let package = &tree.packages[name];
+            let main = package.dependencies().into_iter().find(|part| part.base() == name.base());
+            if upstream::borrows_version(package)
+                && main.is_none_or(|main| *main == part.name)
+                && edit::version(&package.recipe.text) == Some(&version.0)
+                && self.plan.edits.iter().all(|edit| edit.package != *name)
             {
                 self.record(
-                    pallet,
+                    package,
                     version,
-                    rename(&edit::set_version(&pallet.recipe.text, version), renames),
+                    rename(&edit::set_version(&package.recipe.text, version), renames),
                 );
-                self.test(pallet, version, renames);
+                self.test(package, version, renames);
+                self.repackagers(package, version, renames);
             }
         }
     }

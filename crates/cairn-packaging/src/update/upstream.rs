@@ -83,6 +83,14 @@ pub fn is_list(package: &Package) -> bool {
     matches!(package.name.group(), "crates" | "modules") || crate::new::locked::heading(package).is_some()
 }
 
+/// Whether a package only repackages others, and so repeats the version of one of them. Packages of our own files have
+/// a version without a dot.
+pub fn borrows_version(package: &Package) -> bool {
+    let compiles = package.recipe.stages.iter().any(|stage| stage.name.as_deref() == Some("build"));
+    let is_release = super::edit::version(&package.recipe.text).is_some_and(|version| version.contains('.'));
+    package.name.group() == "pallet" || is_release && !compiles && package.needs.sources.is_empty()
+}
+
 fn identify(url: &SourceUrl, file: Download, own: &str) -> Upstream {
     let version = if !own.is_empty() && url.file_name().contains(own) {
         Some(own.to_owned())

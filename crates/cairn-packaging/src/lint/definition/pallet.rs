@@ -1,4 +1,5 @@
 //! A pallet repeats the version and licences of its parts in its labels; they must not drift apart.
+//! Other packages that only repackage files repeat the version.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -9,21 +10,27 @@ use cairn_core::tree::{Configs, Name};
 
 use super::Linter;
 use super::labels::{LICENCES, VERSION};
+use crate::update::upstream::borrows_version;
 
 impl Linter<'_> {
     pub(super) fn pallet(&mut self, configs: &Configs<'_>) {
-        let Some(stage) = self.plan.stages.last().filter(|_| self.package.name.group() == "pallet") else {
+        let Some(stage) = self.plan.stages.last().filter(|_| borrows_version(self.package)) else {
             return;
         };
         let (span, labels) = (self.recipe.stages[stage.index].span, stage.config.labels.clone());
-        let parts = parts(&self.plan);
+        let is_pallet = self.package.name.group() == "pallet";
+        let parts = if is_pallet {
+            parts(&self.plan)
+        } else {
+            self.package.dependencies().into_iter().cloned().collect()
+        };
         let of_parts = |label: &str| -> Vec<(&Name, String)> {
             parts.iter().filter_map(|part| Some((part, configs.of(part).labels.remove(label)?))).collect()
         };
         if let Some(version) = labels.get(VERSION) {
             self.pallet_version(span, version, of_parts(VERSION));
         }
-        if let Some(licences) = labels.get(LICENCES) {
+        if let Some(licences) = labels.get(LICENCES).filter(|_| is_pallet) {
             self.pallet_licences(span, licences, &of_parts(LICENCES));
         }
     }
@@ -37,7 +44,8 @@ impl Linter<'_> {
         if !parts.is_empty() && parts.iter().all(|(_, theirs)| theirs != version) {
             let theirs: Vec<String> =
                 parts.iter().map(|(part, theirs)| format!("{part} is {theirs}")).collect();
-            let message = format!("the pallet's version is {version}, but {}", theirs.join(", "));
+            let kind = if self.package.name.group() == "pallet" { "pallet" } else { "package" };
+            let message = format!("the {kind}'s version is {version}, but {}", theirs.join(", "));
             self.find(span, "version", message, format!("the version of its main part in {VERSION}"));
         }
     }
