@@ -110,6 +110,14 @@ class Images(ApplicationTest):
             option = f"--build-context=bootstrap/start=localhost/a/b@{image['digest']}"
             self.cairn("build", option, "core/top", status=status, CAIRN_IMAGES="layout")
 
+    def test_lint_accepts_two_images_with_the_same_library_under_a_link_and_as_a_file(self) -> None:
+        for content, status in ("same", 0), ("else", 1):
+            images = self.image(layer("a.so.1.2=same", "a.so.1>a.so.1.2")), self.image(layer(f"a.so.1={content}"))
+            copies = "".join(f"COPY --from=localhost/a/b@{image['digest']} . /\n" for image in images)
+            self.write("Dockerfile", f"FROM scratch\n{copies}")
+            self.cairn("build", ".", CAIRN_IMAGES="layout")
+            self.assertEqual("overwrites" in self.cairn("lint", ".", status=status), bool(status))
+
     def test_this_repositorys_definitions_use_no_foreign_image(self) -> None:
         files = [file for name in ("Containerfile", "*test") for file in CHECKOUT.glob(f"packages/*/*/{name}")]
         self.assertGreater(len(files), 100)

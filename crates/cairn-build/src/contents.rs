@@ -30,13 +30,16 @@ impl<'a> Contents<'a> {
         entries
     }
 
-    /// Whether `other` has something else at the path of one of these entries.
+    /// Whether `other` has something else at the path of one of these entries. A link counts as the file that it leads to.
     pub fn conflicts(&self, entry: &Entry, other: &Contents<'_>) -> bool {
         let ours = &self.files[&entry.path];
-        other
-            .files
-            .get(&entry.path)
-            .is_some_and(|theirs| (&theirs.entry.kind, theirs.digest) != (&entry.kind, ours.digest))
+        let Some(theirs) = other.files.get(&entry.path) else { return false };
+        let content = |contents: &Contents<'_>| {
+            let file = contents.resolve(&entry.path).filter(|file| matches!(file.kind, Kind::File { .. }))?;
+            Some(contents.files[&file.path].digest)
+        };
+        (&theirs.entry.kind, theirs.digest) != (&entry.kind, ours.digest)
+            && content(self).is_none_or(|ours| Some(ours) != content(other))
     }
 
     /// Lays the files of `other` over these.
