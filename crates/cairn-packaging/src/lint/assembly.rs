@@ -15,9 +15,12 @@ use crate::linkage;
 
 /// Missing loaders and libraries, and files that one image overwrites in another.
 pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Finding>> {
-    // A compiled package gets its libraries from whoever uses it.
+    // A compiled package gets its libraries from whoever uses it, and so does a part that is split off from one.
+    let is_part = package.name.group() != "pallet"
+        && package.dependencies().iter().any(|name| name.as_str() == "core/finish");
     if package.application.is_none()
         && (!package.needs.sources.is_empty()
+            || is_part
             || package.name.base().ends_with("workbench")
             || package.name.group() == "bootstrap")
     {
