@@ -12,11 +12,13 @@ use cairn_core::tree::{Configs, Package};
 
 use super::Finding;
 use crate::linkage;
+use crate::update::upstream::borrows_version;
 
 /// Missing loaders and libraries, and files that one image overwrites in another.
 pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Finding>> {
     // A compiled package gets its libraries from whoever uses it, and so does a part that is split off from one.
     let is_part = package.name.group() != "pallet"
+        && borrows_version(package)
         && package.dependencies().iter().any(|name| name.as_str() == "core/finish");
     if package.application.is_none()
         && (!package.needs.sources.is_empty()
