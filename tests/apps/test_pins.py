@@ -114,6 +114,18 @@ class Pins(ApplicationTest):
         self.assertIn("not 3.12", said)
         self.assertRegex(self.cairn("build", "--target=jq", "."), "Warning.*no signers")
 
+    def test_pin_names_the_lines_that_would_fail_for_lack_of_a_user_or_tool(self) -> None:
+        self.unsigned({"pallet/base": "/a", "pallet/node": "/b", "pallet/node-dev": "/c", "core/busybox": "/d"})
+        self.write(
+            "Dockerfile",
+            "FROM alpine\nRUN mkdir /app\nFROM node\nUSER node\nRUN yarn\nFROM node\nUSER node\n"
+            "FROM stagex/core-busybox\nRUN npm install -g corepack@latest && corepack enable\n",
+        )
+        said = self.cairn("pin", "--from", HOST, "--unvouched")
+        self.assertRegex(said, "Dockerfile:1: .*add USER 0")
+        self.assertEqual(re.findall(r"Dockerfile:(\d): cannot translate", said), ["5", "7"])
+        self.assertIn(f"{HOST}/core/busybox@", self.read("Dockerfile"))
+
     def test_compose_writes_an_image_and_lint_sees_a_file_overwritten(self) -> None:
         self.cairn("compose", "base", "top", *self.site)
         self.cairn("compose", "base", status=2)

@@ -18,14 +18,16 @@ const OFFICIAL: [(&str, &str); 8] = [
 ];
 
 /// stagex's packages that have another name here, or are part of another.
-const STAGEX: [(&str, &str); 10] = [
+const STAGEX: [(&str, &str); 12] = [
     ("cgo", "go"),
     ("cython", "python"),
-    ("eudev", "libudev"),
+    ("gen_initramfs", "gen_init_cpio"),
+    ("gpg", "gnupg"),
     ("libcxxabi", "libcxx"),
     ("libzstd", "zstd"),
     ("libzmq", "zeromq"),
     ("lld", "llvm"),
+    ("nit", "enclave-init"),
     ("nodejs", "node"),
     ("sqlite3", "sqlite"),
     ("user-runtime", "static"),
@@ -61,9 +63,8 @@ fn stagex(flat: &str, is_built_in: bool) -> Vec<String> {
     let name =
         ["core-", "user-", "bootstrap-"].iter().find_map(|group| flat.strip_prefix(group)).unwrap_or(flat);
     let name = renamed(&STAGEX, name);
-    let to_build_in = is_built_in
-        .then(|| if name == "busybox" { "pallet/base".to_owned() } else { format!("pallet/{name}-dev") });
-    to_build_in
+    is_built_in
+        .then(|| format!("pallet/{name}-dev"))
         .into_iter()
         .chain(["core", "user", "pallet", "bootstrap"].map(|group| format!("{group}/{name}")))
         .collect()
@@ -99,11 +100,14 @@ pub(super) fn remarks(image: &Use<'_>, package: &Name, version: &str) -> Vec<Str
         remarks.push(format!("{package} has version {version}, not {wanted}"));
     }
     if package.group() == "pallet"
-        && !is_plain
         && !package.base().ends_with("-dev")
         && !image.name.contains(package.as_str())
     {
-        remarks.push(format!("{package} does not run as root; docs/running.md lists the differences"));
+        remarks.push(if is_plain {
+            format!("{package} runs as user 1000 in /home/user; for root in /, add USER 0 and WORKDIR /")
+        } else {
+            format!("{package} does not run as root; docs/running.md lists the differences")
+        });
     }
     remarks
 }

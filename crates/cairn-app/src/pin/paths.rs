@@ -19,11 +19,13 @@ const ALIKE: [&[&str]; 4] = [
     &["/usr", "/usr/local"],
 ];
 
-/// Commands of other distributions, and what to do instead.
-const COMMANDS: [(&[&str], &str); 3] = [
+/// Commands and targets of other distributions, and what to do instead.
+const COMMANDS: [(&[&str], &str); 5] = [
     (&["apk", "apt", "apt-get", "dpkg", "dnf", "yum"], "copy packages in with COPY --from=core/NAME . /"),
     (&["useradd", "groupadd", "usermod"], "use adduser and addgroup, or USER 1000:1000"),
     (&["rustup"], "pallet/rust-dev has its targets and components already"),
+    (&["corepack", "yarn"], "install it first, with npm install --global"),
+    (&["x86_64-unknown-linux-gnu", "aarch64-unknown-linux-gnu"], "use the target that ends with -musl"),
 ];
 
 /// `moved` has the new image for each position of an old name.
@@ -34,9 +36,9 @@ pub(super) fn translate(
     outcome: &mut Outcome<'_>,
 ) {
     for (index, stage) in document.recipe.stages.iter().enumerate() {
-        let is_on_moved = moved.contains_key(&document.origin(index, &stage.base).0.span().start);
+        let base = moved.get(&document.origin(index, &stage.base).0.span().start);
         for line in &stage.instructions {
-            let problem = is_on_moved.then(|| untranslatable(document, line)).flatten();
+            let problem = base.and_then(|base| untranslatable(document, base, line));
             outcome
                 .warnings
                 .extend(problem.map(|text| document.at(line.span, &format!("cannot translate {text}"))));
@@ -61,21 +63,31 @@ pub(super) fn translate(
     }
 }
 
-fn untranslatable(document: &Document, line: &Instruction) -> Option<String> {
+fn untranslatable(document: &Document, base: &Moved, line: &Instruction) -> Option<String> {
     let text = &document.text[line.span.start as usize..line.span.end as usize];
     let words = || text.split(|c: char| c.is_whitespace() || ";&|(\",".contains(c));
+    let is_installed = |name: &str| {
+        let installs = document.text.lines().filter_map(|line| line.split_once("npm i"));
+        installs
+            .flat_map(|(_, rest)| rest.split([' ', '@']).take_while(|word| *word != "&&"))
+            .any(|word| word == name)
+    };
     let user = match &line.kind {
         Kind::Run(_) => {
             return COMMANDS.iter().find_map(|(names, advice)| {
-                Some(format!("{}: {advice}", words().find(|word| names.contains(word))?))
+                Some(format!(
+                    "{}: {advice}",
+                    words().find(|word| names.contains(word) && !is_installed(word))?
+                ))
             });
         }
         Kind::User(user) => user,
         Kind::Copy(copy) => copy.transfer.chown.as_ref()?,
         _ => return None,
     };
-    let user = user.text.split(':').next().filter(|user| ["node", "nonroot"].contains(user))?;
-    Some(format!("the user {user}: write 1000:1000"))
+    let user = user.text.split(':').next()?;
+    let is_missing = user == "nonroot" || (user == "node" && !base.name.ends_with("node-dev"));
+    is_missing.then(|| format!("the user {user}: write 1000:1000"))
 }
 
 /// Looks each source up in the new image.
