@@ -12,6 +12,8 @@ from world import CAIRN, CHECKOUT, HOST, World
 
 class Examples(ApplicationTest):
     def check(self, language: str) -> None:
+        is_wanted = language == "python" or os.environ.get("EXAMPLES") == "all"
+        self.require(is_wanted, "EXAMPLES=all and 20 GB of disk space")
         shutil.copytree(CHECKOUT / "examples" / language, self.dir, dirs_exist_ok=True)
         pallets = re.findall(r"^FROM (\S+)", self.read("Dockerfile"), re.MULTILINE)
         plan = subprocess.run(
