@@ -113,7 +113,11 @@ impl Owners<'_> {
 
     /// Whether every directory on the way may be searched.
     pub fn may_reach(&self, file: &OwnedFd, stat: &Stat) -> Result<(), Errno> {
-        let mut dir = self.directory_of(file, stat)?;
+        let mut dir = match self.directory_of(file, stat) {
+            // A pipe, a socket, or a file whose directory was deleted.
+            Err(Errno::NOENT | Errno::NOTDIR) => return Ok(()),
+            other => other?,
+        };
         let first = fstat(&dir)?;
         // A compiler opens hundreds of files in few directories.
         let known = &self.reached[first.st_ino as usize % self.reached.len()];
