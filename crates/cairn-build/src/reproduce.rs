@@ -88,7 +88,7 @@ pub enum ReproduceError {
     Diff(#[from] diff::Error),
     #[error("{0} is not empty: a second build begins with nothing")]
     NotEmpty(PathBuf),
-    #[error("the build {witness} did not come to its end: {problem}")]
+    #[error("the build {witness} failed: {problem}")]
     Witness { witness: String, problem: String },
     #[error("the build {witness} left no usable image {image}: {problem}")]
     Image { witness: String, image: Digest, problem: String },

@@ -147,7 +147,7 @@ fn failed(error: &ReproduceError, elsewhere: &Elsewhere) -> Failure {
     }
     Failure::failed("the packages could not be built again")
         .because(error)
-        .hint(format!("what there is of it is kept: cairn --home {} log NAME", elsewhere.store(1).display()))
+        .hint(format!("its logs are kept in {}", elsewhere.store(1).join("logs").display()))
 }
 
 impl From<SameName> for Same {
