@@ -2,11 +2,13 @@
 
 import json
 import os
+import re
+import shlex
 import shutil
 import tarfile
 
 from application import ApplicationTest
-from world import CAIRN, WORK
+from world import CAIRN, CHECKOUT, WORK
 
 RANDOM = "head -c 9 /dev/urandom | md5sum"
 
@@ -82,6 +84,21 @@ class Build(ApplicationTest):
         self.assertIn("hello", self.cairn("log", "."))
         self.assertIn("hello", self.cairn("shell", *options, "--", "cat", "/w/f"))
         self.assertIn("busybox", self.cairn("seeds", *options))
+
+    def test_the_hints_after_a_failure_work_from_another_directory(self) -> None:
+        self.with_shell("ARG WORDS\nRUN echo $WORDS >/words\nRUN tr a-z A-Z </words && false")
+        application, self.dir = self.dir, self.root
+        file = (application / "Dockerfile").rename(application / "other")
+        said = self.cairn("build", "-f", file, "--build-arg=WORDS=two words", application, status=1)
+        log, shell = map(shlex.split, re.findall("Hint: cairn (.*)", said))
+        self.assertIn("TWO WORDS", self.cairn(*log))
+        self.assertIn("two words", self.cairn(*shell, "--", "cat", "/words").splitlines())
+
+    def test_cairn_tree_does_not_hide_the_application_in_the_current_directory(self) -> None:
+        self.with_shell("")
+        self.write("cairn.toml", 'name = "wallet"')
+        self.assertIn("app/wallet", self.cairn("build", "--dry-run", CAIRN_TREE=str(CHECKOUT)))
+        self.assertNotIn("app/wallet", self.cairn("build", "--dry-run", "--tree", CHECKOUT))
 
     def test_an_ordinary_user_gets_roots_digest(self) -> None:
         self.require(os.geteuid() == 0, "root")

@@ -175,6 +175,14 @@ pub fn redact(text: &str) -> String {
     clean
 }
 
+/// Quotes a word for the shell, if necessary.
+pub fn quote(word: &str) -> String {
+    match word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/:.,_@+-".contains(&byte)) {
+        true => word.to_owned(),
+        false => format!("'{}'", word.replace('\'', r"'\''")),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

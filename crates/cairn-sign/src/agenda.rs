@@ -169,11 +169,3 @@ impl Agenda {
 fn active(people: &People, role: Role, now: i64) -> Vec<String> {
     people.active(role, now).map(|person| person.id.clone()).collect()
 }
-
-/// A word as a shell must be given it.
-pub fn quote(word: &str) -> String {
-    match word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/:.,_@+-".contains(&byte)) {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
-    }
-}

@@ -48,6 +48,7 @@ impl Cli {
     pub fn read() -> Result<Cli, clap::Error> {
         let mut cli = Cli::from_arg_matches(&Cli::grouped().try_get_matches()?)?;
         let folder = |name| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
+        cli.global.has_tree_option = cli.global.tree.is_some();
         cli.global.tree = cli.global.tree.or_else(|| folder("CAIRN_TREE"));
         cli.global.home = cli.global.home.or_else(|| folder("CAIRN_HOME"));
         Ok(cli)
@@ -101,6 +102,9 @@ pub struct Global {
     /// This is the second build of `reproduce`, which is given all that it needs and reads no cairn.toml.
     #[arg(skip)]
     pub is_second_build: bool,
+    /// `tree` came from the command line, not from the environment.
+    #[arg(skip)]
+    pub has_tree_option: bool,
 }
 
 impl Global {

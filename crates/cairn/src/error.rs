@@ -2,8 +2,10 @@
 
 pub use cairn_core::failure::{Failure, Kind, Result, doing};
 
+use crate::args::Global;
 use crate::output::print_json;
 use cairn_core::platform::Platform;
+use cairn_core::text::quote;
 use std::io;
 use std::process::ExitCode;
 
@@ -32,6 +34,30 @@ pub fn printing<E: std::error::Error + 'static>(error: E) -> Failure {
 /// What a suggested command needs to be about the same platform.
 pub fn platform_option(platform: Platform) -> String {
     if platform == Platform::NATIVE { String::new() } else { format!("--platform {platform} ") }
+}
+
+/// Gives the commands in hints the application's directory and options, because its name alone does not find it.
+pub fn on_application(mut failure: Failure, global: &Global) -> Failure {
+    let Some(application) = global.application.as_ref().filter(|_| !global.is_second_build) else {
+        return failure;
+    };
+    let is_here = std::env::current_dir().is_ok_and(|here| here == application.dir);
+    let dir = if is_here { ".".to_owned() } else { quote(&application.dir.to_string_lossy()) };
+    let given = &application.dockerfile;
+    let mut options = String::new();
+    options.extend(given.file.iter().map(|file| format!("-f {} ", quote(&file.to_string_lossy()))));
+    options.extend(given.target.iter().map(|stage| format!("--target {} ", quote(stage))));
+    options.extend(given.build_arg.iter().map(|arg| format!("--build-arg {} ", quote(arg))));
+    options.extend(given.allow_network.then_some("--allow-network "));
+    for hint in &mut failure.hints {
+        for (command, options) in [("log", ""), ("shell", &options), ("fetch", &options)] {
+            *hint = hint.replace(
+                &format!("cairn {command} {}", application.name),
+                &format!("cairn {command} {options}{dir}"),
+            );
+        }
+    }
+    failure
 }
 
 /// Makes the commands in hints about the same platform.

@@ -85,6 +85,7 @@ fn main() -> ExitCode {
             code
         }
         Err(failure) => {
+            let failure = error::on_application(failure, &cli.global);
             error::report(&error::on_platform(failure, cli.global.platform), output.json, output.colours)
         }
     }

@@ -122,13 +122,17 @@ fn current(global: &Global, has_file: bool) -> Option<PathBuf> {
         |dir: &Path| dir.join(SETTINGS).exists() || !records(dir).is_empty() && dockerfile(dir).is_some();
     let is_application =
         |dir: &Path| !is_tree(dir) && (has_file || dockerfile(dir).is_some() || is_marked(dir));
-    if let Some(given) = &global.tree {
+    let here = std::env::current_dir().ok();
+    let nearest = here
+        .as_deref()
+        .map(|here| here.ancestors().find(|dir| is_marked(dir) || is_tree(dir)).unwrap_or(here));
+    // Next to a cairn.toml, CAIRN_TREE only says where the pinned images come from.
+    let has_settings = nearest.is_some_and(|dir| dir.join(SETTINGS).exists());
+    if let Some(given) = global.tree.as_ref().filter(|_| global.has_tree_option || !has_settings) {
         return given
             .canonicalize()
             .ok()
             .filter(|dir| global.is_second_build && has_file || is_application(dir));
     }
-    let here = std::env::current_dir().ok()?;
-    let nearest = here.ancestors().find(|dir| is_marked(dir) || is_tree(dir)).unwrap_or(&here);
-    is_application(nearest).then(|| nearest.to_owned())
+    nearest.filter(|dir| is_application(dir)).map(Path::to_owned)
 }

@@ -3,7 +3,7 @@
 use super::html::{command, escape};
 use super::{Entry, Site};
 use cairn_core::digest::Digest;
-use cairn_sign::agenda::quote;
+use cairn_core::text::quote;
 
 /// `HOST/PATH/GROUP/NAME@sha256:…`
 fn pinned(site: &Site, entry: &Entry) -> String {
