@@ -269,10 +269,11 @@ impl From<copy::upper::WriteError> for Cause {
 }
 
 fn ended(status: &Status, refusal: Option<&Refusal>) -> String {
+    let verb = if matches!(status, Status::Signal(_)) { "was" } else { "ended with" };
     match refusal {
-        None => format!("the command ended with {status}"),
+        None => format!("the command {verb} {status}"),
         Some(refusal) if *status == Status::Exit(0) => refusal.to_string(),
-        Some(refusal) => format!("the command ended with {status}: {refusal}"),
+        Some(refusal) => format!("the command {verb} {status}: {refusal}"),
     }
 }
 

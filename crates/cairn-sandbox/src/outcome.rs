@@ -43,9 +43,9 @@ impl fmt::Display for Status {
         match self {
             // How a shell tells of a signal 9.
             Status::Exit(137) => write!(f, "exit status 137: something was killed, {MEMORY}"),
-            Status::Signal(9) => write!(f, "signal 9: it was killed, {MEMORY}"),
+            Status::Signal(9) => write!(f, "killed by signal 9, {MEMORY}"),
             Status::Exit(code) => write!(f, "exit status {code}"),
-            Status::Signal(signal) => write!(f, "signal {signal}"),
+            Status::Signal(signal) => write!(f, "killed by signal {signal}"),
         }
     }
 }
