@@ -70,6 +70,11 @@ impl Name {
         self.group() == TESTS
     }
 
+    /// Whether it runs a package's upstream test suite.
+    pub fn is_upstream_test(&self) -> bool {
+        self.is_test() && self.base().ends_with(UPSTREAM)
+    }
+
     /// `core/zlib` of `tests/core-zlib`; `None` of what is no test.
     pub fn tested(&self) -> Option<Self> {
         let flat = self.base().strip_suffix(UPSTREAM).unwrap_or(self.base());

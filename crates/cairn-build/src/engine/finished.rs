@@ -101,7 +101,8 @@ impl Engine {
             } else if let Some(needs) = node.needs.iter().map(|n| finished.get(n).cloned()).collect() {
                 let package = self.package(&node.name, needs);
                 built = package.finished()?;
-                if built.is_none() {
+                // An upstream suite shares its package's steps, which would otherwise stay until it has run.
+                if built.is_none() && !node.name.is_upstream_test() {
                     roots.extend(self.begun(&package));
                 }
             }
