@@ -26,5 +26,10 @@ done
 require_writable /tmp
 require_writable "$data"
 check_volume fail "$data" /var/lib/mysql /var/lib/mariadb "$data/data"
+# Clients look for the socket in /tmp, which a read-only container has too.
+if [ -w /run/mysqld ]; then
+    export MYSQL_UNIX_PORT=${MYSQL_UNIX_PORT:-/run/mysqld/mysqld.sock}
+    [ "$MYSQL_UNIX_PORT" = /tmp/mysql.sock ] || ln -sf "$MYSQL_UNIX_PORT" /tmp/mysql.sock
+fi
 run_first_start_if_needed "$@"
 exec "$@"

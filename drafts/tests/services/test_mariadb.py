@@ -24,6 +24,7 @@ class MariaDB(ServiceTest):
         server = self.start("--user=0", *SETTINGS, volume, settings)
         self.assertIn("Uid:\t999", server.sh("cat /proc/1/status"))
         self.assertEqual(server.sh(f"{SQL} 'SELECT @@max_connections'"), "21")
+        server.sh("test -S /run/mysqld/mysqld.sock")
 
     def test_a_killed_first_start_is_repeated(self) -> None:
         volume = f"--volume={self.directory(owner='999')}:/var/lib/mysql"

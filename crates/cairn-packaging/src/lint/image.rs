@@ -27,7 +27,7 @@ pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Fi
             .hint("cairn fsck finds damaged files")
     };
     let image = read_image(&engine.store.home().join("blobs/sha256"), image).map_err(damaged)?;
-    let mut seen = Seen::default();
+    let mut seen = Seen { definition: &package.recipe.text, ..Seen::default() };
     for layer in &image.layers {
         let file = engine.store.open_blob(&layer.digest).map_err(doing("read the store"))?;
         let mut layer = Reader::new(BufReader::new(file), Accept::Layer);
@@ -55,7 +55,8 @@ fn finding(package: &Package, rule: &'static str, what: &str) -> Finding {
 
 /// What went by of an image's entries.
 #[derive(Default)]
-struct Seen {
+struct Seen<'a> {
+    definition: &'a str,
     manuals: Files,
     libtool: Files,
     top: Files,
@@ -79,7 +80,7 @@ impl Files {
     }
 }
 
-impl Seen {
+impl Seen<'_> {
     fn entry(&mut self, entry: &Entry) {
         // As an ordinary user a RUN sees only files of its own: what keeps owners differs there.
         if entry.uid == BUILDER && !entry.path.starts_with(b"home/") {
@@ -95,9 +96,15 @@ impl Seen {
             self.libtool.add(path);
         } else if path.starts_with(b"usr/share/licenses/") {
             self.licences += 1;
-        } else if !path.contains(&b'/') && matches!(entry.kind, Kind::File { .. }) {
+        } else if !path.contains(&b'/') && matches!(entry.kind, Kind::File { .. }) && !self.is_copied(path) {
             self.top.add(path);
         }
+    }
+
+    /// Whether a COPY names this file as its destination, so that it is there on purpose.
+    fn is_copied(&self, path: &[u8]) -> bool {
+        let destination = format!(" /{}", String::from_utf8_lossy(path));
+        self.definition.lines().any(|line| line.starts_with("COPY ") && line.ends_with(&destination))
     }
 
     /// `distributed`: the package is somebody's work, not only others put together, and for users.
@@ -130,7 +137,7 @@ mod tests {
     }
 
     fn owned(uid: u64, paths: &[&str], distributed: bool) -> Vec<&'static str> {
-        let mut seen = Seen::default();
+        let mut seen = Seen { definition: "COPY /a.0 /bzImage\n", ..Seen::default() };
         for path in paths {
             let kind = Kind::File { size: 1 };
             seen.entry(&Entry { path: path.as_bytes().to_vec(), kind, mode: 0o644, uid, gid: uid });
@@ -158,6 +165,6 @@ mod tests {
     #[test]
     fn an_ordinary_image_is_not_blamed() {
         assert_eq!(rules(&[LICENCE, "usr/bin/man", "usr/share/manual/a", "usr/share/a.lang"], true), [""; 0]);
-        assert_eq!(rules(&["etc/passwd"], false), [""; 0]);
+        assert_eq!(rules(&["etc/passwd", "bzImage"], false), [""; 0]);
     }
 }
