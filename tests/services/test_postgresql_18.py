@@ -21,3 +21,12 @@ class PostgreSQL18(ServiceTest):
         new.exec("psql", "-U", "postgres", "-v", "ON_ERROR_STOP=1", stdin=dump)
         self.stop(new)
         self.assertEqual(sql(self.start(volume), "TABLE t"), "42")
+
+    def test_it_does_not_start_with_a_volume_at_the_old_path(self) -> None:
+        self.refuses("-v VOLUME:/var/lib/postgresql(?!/data)", PASSWORD, f"--volume={self.directory(owner='70')}:{DATA}")
+
+    def test_kills_lose_no_acknowledged_write(self) -> None:
+        server = self.start(PASSWORD)
+        sql(server, "CREATE TABLE t AS SELECT 1 n")
+        writer = "yes 'INSERT INTO t SELECT max(n) + 1 FROM t RETURNING n;' | psql -qtA"
+        self.survives_kills(server, writer, lambda: int(sql(server, "SELECT count(*) FROM t")))
