@@ -8,6 +8,8 @@ read_settings() {
         older=MYSQL_${name/EMPTY_ROOT/EMPTY}
         setting "$older"
         setting "MARIADB_$name" "${!older}"
+        name=MARIADB_$name
+        export "$older=${!name}"
     done
 }
 
@@ -44,6 +46,7 @@ accounts() {
 check_passwords() {
     if [ -n "$MARIADB_RANDOM_ROOT_PASSWORD" ]; then
         MARIADB_ROOT_PASSWORD=$(head -c 24 /dev/urandom | base64)
+        export MYSQL_ROOT_PASSWORD=$MARIADB_ROOT_PASSWORD
         echo "GENERATED ROOT PASSWORD: $MARIADB_ROOT_PASSWORD"
     fi
     [ -n "$MARIADB_ROOT_PASSWORD$MARIADB_ROOT_PASSWORD_HASH$MARIADB_ALLOW_EMPTY_ROOT_PASSWORD" ] ||
@@ -108,7 +111,7 @@ run_first_start_if_needed() {
     flock -n 9 || fail "another container is creating a database in $data" "Stop it, or use another volume."
     trap 'exit 143' INT TERM
     rm -rf "$data/.creating"
-    if [ ! -d "$data/mysql" ] && [ ! -d "$data/.created" ]; then
+    if [ ! -e "$data/mysql/db.frm" ] && [ ! -d "$data/.created" ]; then
         [ -z "$(find "$data/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '.*')" ] ||
             fail "$data contains files but no database" "Mount an empty directory, or the one that contains ibdata1."
         create_database "$@"
