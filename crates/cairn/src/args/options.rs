@@ -169,7 +169,7 @@ pub struct Reproduce {
     pub packages: Names,
     #[command(flatten)]
     pub how: How,
-    /// Rebuild everything, not only packages that changed since they were last reproduced
+    /// Rebuild all dependencies too, from the seed, even if they were reproduced before
     #[arg(long)]
     pub all: bool,
     /// Other engines that also rebuild: `auto` is the first that answers. One that is named must build
