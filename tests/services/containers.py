@@ -1,6 +1,8 @@
 """Starts pallets in Docker for a test, and removes them afterwards. No container has a network but its loopback."""
 
 import functools
+import gzip
+import lzma
 import os
 import subprocess
 import tempfile
@@ -18,6 +20,16 @@ def run(*command: str | Path, stdin: str = "", cwd: Path | None = None) -> str:
     if done.returncode:
         raise AssertionError(f"{command} exited with {done.returncode}:\n{done.stdout[-3000:]}{done.stderr[-3000:]}")
     return done.stdout.strip()
+
+
+def sql_files() -> dict[str, str | bytes]:
+    """One init file of each SQL suffix. Together they fill the table t with 1, 2 and 3."""
+    return {
+        "0.sql": "\ufeffCREATE TABLE t (n int);\r\n",
+        "1.sql.gz": gzip.compress(b"INSERT INTO t VALUES (1)"),
+        "2.sql.xz": lzma.compress(b"INSERT INTO t VALUES (2)"),
+        "3.sql.zst": subprocess.check_output("zstd", input=b"INSERT INTO t VALUES (3)"),
+    }
 
 
 @functools.cache

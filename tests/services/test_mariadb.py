@@ -1,9 +1,6 @@
-import gzip
 import hashlib
-import lzma
-import subprocess
 
-from containers import LOCKED_DOWN, ServiceTest
+from containers import LOCKED_DOWN, ServiceTest, sql_files
 
 SETTINGS = ("--env=MARIADB_ROOT_PASSWORD=secret", "--env=MARIADB_DATABASE=shop")
 INIT = "/docker-entrypoint-initdb.d"
@@ -42,10 +39,7 @@ class MariaDB(ServiceTest):
 
     def test_no_init_file_or_variable_is_dropped(self) -> None:
         files = {
-            "0.sql": "\ufeffCREATE TABLE t (n int);\r\n",
-            "1.sql.gz": gzip.compress(b"INSERT INTO t VALUES (1)"),
-            "2.sql.xz": lzma.compress(b"INSERT INTO t VALUES (2)"),
-            "3.sql.zst": subprocess.check_output("zstd", input=b"INSERT INTO t VALUES (3)"),
+            **sql_files(),
             "4 a.sh": 'docker_process_sql <<<"INSERT INTO t VALUES (4)"',
             "5.sh": '#!/bin/sh\nmysql -uroot -p"$MYSQL_ROOT_PASSWORD" "$MARIADB_DATABASE" -e "INSERT INTO t VALUES (5)"',
             "6.dump": "",

@@ -1,10 +1,7 @@
-import gzip
-import lzma
-import subprocess
 import time
 from pathlib import Path
 
-from containers import KILLS, LOCKED_DOWN, Container, ServiceTest, run
+from containers import KILLS, LOCKED_DOWN, Container, ServiceTest, run, sql_files
 
 DATA = "/var/lib/postgresql/data"
 INIT = "/docker-entrypoint-initdb.d"
@@ -22,10 +19,7 @@ class PostgreSQL(ServiceTest):
 
     def test_no_init_file_or_variable_is_dropped(self) -> None:
         files = {
-            "0.sql": "\ufeffCREATE TABLE t (n int);\r\n",
-            "1.sql.gz": gzip.compress(b"INSERT INTO t VALUES (1)"),
-            "2.sql.xz": lzma.compress(b"INSERT INTO t VALUES (2)"),
-            "3.sql.zst": subprocess.check_output("zstd", input=b"INSERT INTO t VALUES (3)"),
+            **sql_files(),
             "4 a.sh": '"${psql[@]}" <<<"INSERT INTO t VALUES (4)"; file_env N; docker_process_sql -c "INSERT INTO t VALUES ($N)"',
             "6.sh": '#!/bin/bash\ngosu postgres psql -U "$POSTGRES_USER" -c "INSERT INTO t VALUES (6)" "$POSTGRES_DB"',
             "7.dump": "",
