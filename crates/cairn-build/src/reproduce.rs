@@ -13,6 +13,7 @@
 mod child;
 pub mod conditions;
 pub mod ledger;
+pub mod recorded;
 pub mod second_site;
 pub mod second_store;
 pub mod witnesses;

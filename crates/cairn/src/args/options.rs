@@ -172,6 +172,9 @@ pub struct Reproduce {
     /// Rebuild all dependencies too, from the seed, even if they were reproduced before
     #[arg(long)]
     pub all: bool,
+    /// Build packages that the store lacks only once, and compare them with digests/
+    #[arg(long, conflicts_with_all = ["all", "with", "engine", "no_cache"])]
+    pub once: bool,
     /// Other engines that also rebuild: `auto` is the first that answers. One that is named must build
     #[arg(long, value_enum, value_delimiter = ',', default_value = "auto", value_name = "ENGINE")]
     pub with: Vec<With>,

@@ -13,20 +13,24 @@ use crate::output::{Output, print_json, visible};
 use crate::project::Project;
 use crate::session;
 use cairn_build::drivers::Foreign;
+use cairn_build::record::BuildRecord;
 use cairn_build::reproduce::second_site::Elsewhere;
-use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
-use cairn_build::reproduce::{ReproduceError, Reproduced, Same, ledger};
+use cairn_build::reproduce::witnesses::{
+    EMBEDDED, Witnesses, ask, first, record, require_engines, require_support,
+};
+use cairn_build::reproduce::{ReproduceError, Reproduced, Same, ledger, recorded};
 use cairn_build::{Built, Engine};
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;
+use std::path::Path;
 use std::sync::Arc;
 
 /// Builds again and compares, image by image.
 pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     let mut engine = session::engine(global, &args.how, false, output)?;
-    let targets = session::targets(&engine.tree, &args.packages)?;
+    let mut targets = session::targets(&engine.tree, &args.packages)?;
     let root = Project::find(global)?.root;
     let recorded = args
         .record
@@ -35,13 +39,21 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         .map_err(doing(format!("read {}", ledger::FILE)))?;
     let witnesses = Witnesses {
         named: named_engines(args).collect(),
-        auto: args.with.contains(&With::Auto),
+        auto: !args.once && args.with.contains(&With::Auto),
         same: args.same.iter().map(|same| (*same).into()).collect(),
         all: args.all,
         quiet: output.quiet || output.json,
     };
     require_engines(&witnesses)?;
     session::fetch(global, &engine, &targets, args.how.offline, output)?;
+    if args.once {
+        let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same)?;
+        for build in &equal {
+            confirm(build, args.record.then_some(&root), output)?;
+            targets.retain(|name| *name != build.name);
+        }
+        failure.map_or(Ok(()), Err)?;
+    }
     let (built, differs) = first(&mut engine, &targets)?;
     let targets = if args.all || !args.packages.names.is_empty() {
         targets
@@ -78,6 +90,23 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
         .hint("the lines above name file, bytes and the likely cause")
         .hint("cairn reproduce --same clock NAME, and so on, tells which condition it is"))
+}
+
+/// Reports a build that has the recorded digest, and adds it to the ledger in `root`.
+fn confirm(build: &BuildRecord, root: Option<&Path>, output: Output) -> Result<()> {
+    if output.json {
+        print_json(&Value::object([
+            ("package", Value::from(build.name.as_str())),
+            ("witness", "as recorded".into()),
+            ("equal", Value::Bool(true)),
+            ("first", build.image.to_string().into()),
+            ("second", build.image.to_string().into()),
+        ]));
+    } else {
+        println!("equal {} {} (as recorded)", build.name, build.image);
+    }
+    let Some(root) = root else { return Ok(()) };
+    ledger::add(root, ledger::Entry::here(build, EMBEDDED)).map_err(doing(format!("write {}", ledger::FILE)))
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.
