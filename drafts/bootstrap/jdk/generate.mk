@@ -55,9 +55,10 @@ messages: tools
 	    -compile src/jdk.compiler/share/classes/$(RESOURCES)/$(name).properties gensrc/jdk.compiler/$(RESOURCES))
 
 LOADER_MAP := jdk/internal/module/ModuleLoaderMap.java
+# The stand-ins know only ASCII. Other characters are in descriptions of languages, which are not used.
 others: tools
-	$(TOOL).generatelsrequivmaps.EquivMapsGenerator make/data/lsrdata/language-subtag-registry.txt \
-	    $(BASE)/sun/util/locale/LocaleEquivalentMaps.java $(YEAR)
+	tr -cd ' -~\n' <make/data/lsrdata/language-subtag-registry.txt >subtags
+	$(TOOL).generatelsrequivmaps.EquivMapsGenerator subtags $(BASE)/sun/util/locale/LocaleEquivalentMaps.java $(YEAR)
 	$(TOOL).intpoly.FieldGen make/jdk/src/classes/build/tools/intpoly/header.txt $(BASE)
 	$(TOOL).module.GenModuleLoaderMap -boot $(call commas,$(BOOT_MODULES)) \
 	    -platform $(call commas,$(sort $(PLATFORM_MODULES) $(UPGRADEABLE_PLATFORM_MODULES))) \
