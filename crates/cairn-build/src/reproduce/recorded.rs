@@ -4,8 +4,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
 
-use super::{Same, conditions};
-use crate::record::BuildRecord;
+use super::{Reproduced, Same, conditions};
 use crate::{Engine, Options};
 
 /// Builds what the store lacks of `targets` and their dependencies, under the conditions of a second build.
@@ -15,7 +14,7 @@ pub fn rebuild(
     engine: &mut Engine,
     targets: &[Name],
     same: &[Same],
-) -> Result<(Vec<BuildRecord>, Option<Failure>)> {
+) -> Result<(Vec<Reproduced>, Option<Failure>)> {
     let missing = engine.unfinished(targets).map_err(|error| Failure::from(&error))?;
     if let Some(name) = missing.iter().find(|name| recorded(engine, name).is_none()) {
         return Err(Failure::failed(format!("{name} has no recorded digest to compare with"))
@@ -32,8 +31,15 @@ pub fn rebuild(
     engine.imported.clear();
 
     let finished = engine.finished_all(&missing).map_err(|error| Failure::from(&error))?;
-    let builds = missing.iter().filter_map(|name| finished.get(name)).map(|built| built.record.clone());
-    Ok((builds.filter(|build| recorded(engine, &build.name) == Some(build.image)).collect(), failure))
+    let results = missing.iter().filter_map(|name| {
+        Some(Reproduced {
+            witness: "as recorded".to_owned(),
+            first: finished.get(name)?.clone(),
+            second: recorded(engine, name)?,
+            differences: Vec::new(),
+        })
+    });
+    Ok((results.filter(Reproduced::is_equal).collect(), failure))
 }
 
 fn recorded(engine: &Engine, name: &Name) -> Option<Digest> {

@@ -13,7 +13,6 @@ use crate::output::{Output, print_json, visible};
 use crate::project::Project;
 use crate::session;
 use cairn_build::drivers::Foreign;
-use cairn_build::record::BuildRecord;
 use cairn_build::reproduce::second_site::Elsewhere;
 use cairn_build::reproduce::witnesses::{
     EMBEDDED, Witnesses, ask, first, record, require_engines, require_support,
@@ -24,7 +23,6 @@ use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;
-use std::path::Path;
 use std::sync::Arc;
 
 /// Builds again and compares, image by image.
@@ -48,9 +46,12 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     session::fetch(global, &engine, &targets, args.how.offline, output)?;
     if args.once {
         let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same)?;
-        for build in &equal {
-            confirm(build, args.record.then_some(&root), output)?;
-            targets.retain(|name| *name != build.name);
+        for result in equal {
+            show(&result, output);
+            targets.retain(|name| *name != result.first.record.name);
+            if args.record {
+                record(&root, &[(EMBEDDED, result)], &[])?;
+            }
         }
         failure.map_or(Ok(()), Err)?;
     }
@@ -90,23 +91,6 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
         .hint("the lines above name file, bytes and the likely cause")
         .hint("cairn reproduce --same clock NAME, and so on, tells which condition it is"))
-}
-
-/// Reports a build that has the recorded digest, and adds it to the ledger in `root`.
-fn confirm(build: &BuildRecord, root: Option<&Path>, output: Output) -> Result<()> {
-    if output.json {
-        print_json(&Value::object([
-            ("package", Value::from(build.name.as_str())),
-            ("witness", "as recorded".into()),
-            ("equal", Value::Bool(true)),
-            ("first", build.image.to_string().into()),
-            ("second", build.image.to_string().into()),
-        ]));
-    } else {
-        println!("equal {} {} (as recorded)", build.name, build.image);
-    }
-    let Some(root) = root else { return Ok(()) };
-    ledger::add(root, ledger::Entry::here(build, EMBEDDED)).map_err(doing(format!("write {}", ledger::FILE)))
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.
