@@ -107,6 +107,7 @@ mod tests {
         let bytes = "tests/b: bytes of no known kind, 7 bytes".to_owned();
         assert_eq!(look(&["*.o", "tests/*.xz"], "").0, [bytes.clone(), inner]);
         assert_eq!(look(&["*.o", "tests/*.xz"], "bin/x  in the archive inside\n").0, [bytes]);
+        assert_eq!(look(&["*.o", "tests/*.xz", "tests/b"], "tests/2.tar!bin/x  as suggested\n").0.len(), 0);
         assert_eq!(look(&["*.o"], "tests  data\n").0, Vec::<String>::new());
     }
 }

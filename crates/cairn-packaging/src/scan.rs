@@ -34,9 +34,8 @@ impl Found {
     /// The paths it can be spoken of with: its own, and if it is in an archive inside,
     /// that of the archive and its own there.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let inner = self.path.split_once(INSIDE);
-        let names = inner.map_or([self.path.as_str(), ""], |(archive, path)| [archive, path]);
-        names.into_iter().filter(|name| !name.is_empty())
+        let (archive, inner) = self.path.split_once(INSIDE).unwrap_or_default();
+        [self.path.as_str(), archive, inner].into_iter().filter(|name| !name.is_empty())
     }
 }
 
