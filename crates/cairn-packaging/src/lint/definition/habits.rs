@@ -161,7 +161,7 @@ fn list(command: &Command, line: &Instruction, found: &mut Vec<Found>) {
 
 fn env(text: &str, pairs: &[Pair], in_image: bool, found: &mut Vec<Found>) {
     legacy(text, pairs, found);
-    let is_said = |name: &str| FIXED.contains(&name) && !(in_image && name == "SOURCE_DATE_EPOCH");
+    let is_said = |name: &str| FIXED.contains(&name) && (!in_image || name == "TZ");
     for pair in pairs.iter().filter(|pair| is_said(&pair.key.text)) {
         let message = format!("{} is the same in every RUN", pair.key.text);
         found.push((pair.key.span(), "law", message, "no ENV, unless programs in the image need it"));

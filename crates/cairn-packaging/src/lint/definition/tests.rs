@@ -192,6 +192,7 @@ fn each_bad_habit_is_found() {
                 "16 spelling: a blank line inside a continued one will be an error in later BuildKits",
             ],
         ),
+        ("AS package\n", "AS package\nENV LC_ALL=C.UTF-8\n", &[]),
         ("USER 1000:1000\n", "", &["12 user: the build runs as root"]),
         (
             "FROM meta AS base\n",
