@@ -15,7 +15,7 @@ class Examples(ApplicationTest):
         is_wanted = language == "python" or os.environ.get("EXAMPLES") == "all"
         self.require(is_wanted, "EXAMPLES=all and 20 GB of disk space")
         shutil.copytree(CHECKOUT / "examples" / language, self.dir, dirs_exist_ok=True)
-        pallets = re.findall(r"^FROM (\S+)", self.read("Dockerfile"), re.MULTILINE)
+        pallets = re.findall(r"(?:FROM |--from=)(\w+/\S+)", self.read("Dockerfile"))
         plan = subprocess.run(
             [CAIRN, "build", "-q", "--dry-run", *pallets], cwd=CHECKOUT, capture_output=True, check=False
         )
@@ -36,6 +36,9 @@ class Examples(ApplicationTest):
 
     def test_go(self) -> None:
         self.check("go")
+
+    def test_java(self) -> None:
+        self.check("java")
 
     def test_node(self) -> None:
         self.check("node")
