@@ -56,6 +56,17 @@ class Platforms(ApplicationTest):
         (world.tree / "ported-arm64.txt").write_text("")
         self.assertIn("no package is ported", world.cairn("ada", "build", ARM, status=1))
 
+    def test_estimates_allow_for_the_emulator(self) -> None:
+        (self.world.tree / "times.tsv").write_text(f"10\t{BASE}\n10\t{TOP}\n")
+
+        def milliseconds(*options: str) -> dict[str, int]:
+            lines = self.cairn("--tree", self.world.tree, "--json", "build", "--dry-run", *options, TOP).splitlines()
+            return {event["package"]: event["about_ms"] for event in map(json.loads, lines)}
+
+        native, twins, emulated = milliseconds(), milliseconds(ARM, "--twins"), milliseconds(ARM)
+        self.assertTrue(10_000 == native[TOP] < twins[TOP] < emulated[TOP], (native, twins, emulated))
+        self.assertIsNone(emulated[BASE])
+
     def test_votes_count_only_for_their_platform_and_say_that_it_was_emulated(self) -> None:
         self.world.snapshot()
         self.assertEqual(self.verdicts(), ["trusted", "unvouched"])

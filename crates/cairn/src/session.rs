@@ -75,10 +75,14 @@ pub fn engine_on(
 
 /// Shows what the engine does from now on; gives the view, for whoever needs the terminal later.
 pub fn watch(engine: &mut Engine, project: &Project, output: Output) -> Arc<View> {
-    let prospect = Prospect::new(engine.tree.clone(), project.times(), engine.options.jobs);
-    let view = Arc::new(output.view(prospect));
+    let view = Arc::new(output.view(prospect(engine, project, !engine.options.twins.is_empty())));
     engine.progress = view.clone();
     view
+}
+
+fn prospect(engine: &Engine, project: &Project, twins: bool) -> Prospect {
+    let prospect = Prospect::new(engine.tree.clone(), project.times(), engine.options.jobs);
+    if engine.is_emulating() { prospect.emulated(twins) } else { prospect }
 }
 
 fn default_jobs() -> usize {
@@ -197,11 +201,15 @@ fn broken(name: &Name, error: &tree::Error) -> Failure {
 }
 
 /// What a build of `targets` would have to build, in order, and how long that takes.
-pub fn unfinished(global: &Global, engine: &Engine, targets: &[Name]) -> Result<(Vec<Name>, Tasks)> {
+pub fn unfinished(
+    global: &Global,
+    engine: &Engine,
+    targets: &[Name],
+    twins: bool,
+) -> Result<(Vec<Name>, Tasks)> {
     let names = engine.unfinished(targets).map_err(|e| failure(&e))?;
     let estimates: Vec<Option<f64>> = names.iter().map(|name| engine.estimate(name.as_str())).collect();
-    let prospect = Prospect::new(engine.tree.clone(), Project::find(global)?.times(), engine.options.jobs);
-    let tasks = prospect.tasks(&names, &estimates);
+    let tasks = prospect(engine, &Project::find(global)?, twins).tasks(&names, &estimates);
     Ok((names, tasks))
 }
 

@@ -43,7 +43,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
         let targets = session::targets(&engine.tree, &Names { names: packages })?;
         engine.targets = targets.iter().cloned().collect();
         if args.dry_run {
-            return plan(global, &engine, &targets, output);
+            return plan(global, &engine, &targets, args.how.twins, output);
         }
         engine.imported = finished(global, &engine, &args.finished, &targets, output)?;
         if args.update && args.remote.is_some() {
@@ -199,8 +199,8 @@ pub fn result(built: &Built, recorded: bool) -> Value {
 }
 
 /// Says what would be built, and for how long.
-fn plan(global: &Global, engine: &Engine, targets: &[Name], output: Output) -> Result<()> {
-    let (names, tasks) = session::unfinished(global, engine, targets)?;
+fn plan(global: &Global, engine: &Engine, targets: &[Name], twins: bool, output: Output) -> Result<()> {
+    let (names, tasks) = session::unfinished(global, engine, targets, twins)?;
     for (name, _) in session::cross::missing(&engine.store, &engine.tree, &names) {
         output.note(&format!("First it needs the amd64 image of {name}"));
     }

@@ -98,7 +98,7 @@ fn members(listed: &Listed) -> Vec<(&'static str, Value)> {
 pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
     let engine = session::engine(global, &How::default(), false, output)?;
     let name = session::find(&engine.tree, &args.name)?;
-    let (left, tasks) = session::unfinished(global, &engine, std::slice::from_ref(&name))?;
+    let (left, tasks) = session::unfinished(global, &engine, std::slice::from_ref(&name), false)?;
     let listed = look(&engine, &name, left.is_empty())?;
     let bytes = bytes(&engine, &name)?;
     let origin = engine.finished(&name).map_err(|e| session::failure(&e))?.map(|built| built.record.origin);

@@ -5,12 +5,17 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// Roughly how many times longer a build takes under the emulator, without and with the twins.
+const EMULATED: f64 = 15.0;
+const WITH_TWINS: f64 = 3.0;
+
 /// What an estimate is made from.
 #[derive(Clone)]
 pub struct Prospect {
     tree: Arc<Tree>,
     times: PathBuf,
     jobs: usize,
+    slowdown: f64,
 }
 
 /// A package that is to be built.
@@ -33,7 +38,12 @@ impl Prospect {
     /// `times`: one line a package, `SECONDS TAB NAME`. Without the file only what was built
     /// here has a time.
     pub fn new(tree: Arc<Tree>, times: PathBuf, jobs: usize) -> Prospect {
-        Prospect { tree, times, jobs }
+        Prospect { tree, times, jobs, slowdown: 1.0 }
+    }
+
+    /// For builds under the emulator: `times` has those of native builds.
+    pub fn emulated(self, twins: bool) -> Prospect {
+        Prospect { slowdown: if twins { WITH_TWINS } else { EMULATED }, ..self }
     }
 
     /// `estimates` are the seconds that the packages took here the last time.
@@ -41,11 +51,14 @@ impl Prospect {
         let recorded = if estimates.contains(&None) { read(&self.times) } else { BTreeMap::new() };
         let places: BTreeMap<&Name, usize> = packages.iter().zip(0..).collect();
         let task = |(name, here): (&Name, &Option<f64>)| {
-            let needs =
-                self.tree.packages.get(name).map(|package| package.dependencies()).unwrap_or_default();
+            let package = self.tree.packages.get(name);
+            let needs = package.map(|package| package.dependencies()).unwrap_or_default();
+            // The recorded time is that of the amd64 package with the same name.
+            let is_cross_built = package.is_some_and(|package| package.cross_inputs().next().is_some());
+            let recorded = recorded.get(name).filter(|_| !is_cross_built);
             Task {
                 name: name.clone(),
-                seconds: here.or_else(|| recorded.get(name).copied()),
+                seconds: here.or_else(|| recorded.map(|seconds| seconds * self.slowdown)),
                 needs: needs.into_iter().filter_map(|need| places.get(need).copied()).collect(),
             }
         };
