@@ -56,6 +56,13 @@ class Platforms(ApplicationTest):
         (world.tree / "ported-arm64.txt").write_text("")
         self.assertIn("no package is ported", world.cairn("ada", "build", ARM, status=1))
 
+    def test_recording_a_reproduction_keeps_that_of_the_other_platform(self) -> None:
+        for platform in [], [ARM]:
+            self.world.cairn("ada", "reproduce", *platform, "--record", "--with=none", TOP)
+        _, amd, arm = (line.split("\t") for line in (self.world.tree / "reproduced.tsv").read_text().splitlines())
+        self.assertEqual(amd[:2], [TOP, self.amd])
+        self.assertEqual(arm, [f"{TOP}-arm64", self.arm, "embedded", "qemu"])
+
     def test_estimates_allow_for_the_emulator(self) -> None:
         (self.world.tree / "times.tsv").write_text(f"10\t{BASE}\n10\t{TOP}\n")
 

@@ -4,6 +4,7 @@
 //! PACKAGE  TAB  sha256:IMAGE  TAB  ENGINE  TAB  CPU MODEL
 //! ```
 //!
+//! An arm64 image is listed as `PACKAGE-arm64`, and an emulated CPU as `qemu`.
 //! The lines are sorted. The file is unsigned and only informs readers; no trust decision reads it.
 
 use std::collections::BTreeSet;
@@ -12,6 +13,7 @@ use std::io;
 use std::path::Path;
 
 use cairn_core::digest::Digest;
+use cairn_core::platform::Platform;
 use cairn_core::tree::{Name, read_text};
 use rustix::fs::{FlockOperation, flock};
 
@@ -35,9 +37,15 @@ pub struct Entry {
 impl Entry {
     /// The entry for a build that `engine` repeated on this machine.
     pub fn here(record: &BuildRecord, engine: &str) -> Self {
-        let cpu = Some(cpu_model()).filter(|model| !model.is_empty());
-        let cpu = cpu.unwrap_or_else(|| std::env::consts::ARCH.to_owned());
-        Self { package: record.name.clone(), image: record.image, engine: engine.to_owned(), cpu }
+        let platform: Platform = record.platform.parse().unwrap_or_default();
+        let cpu = if platform == Platform::NATIVE { cpu_model() } else { "qemu".to_owned() };
+        let cpu = if cpu.is_empty() { std::env::consts::ARCH.to_owned() } else { cpu };
+        Self {
+            package: platform.variant_of(&record.name),
+            image: record.image,
+            engine: engine.to_owned(),
+            cpu,
+        }
     }
 
     fn parse(line: &str) -> Option<Self> {
