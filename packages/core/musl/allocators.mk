@@ -6,6 +6,11 @@ rename = $(foreach name,$1,-D$(name)=__mallocng_$(name))
 $(call objects,calloc free lite_malloc realloc): CPPFLAGS += $(call rename,calloc free malloc realloc)
 $(call objects,mallocng/aligned_alloc mallocng/malloc_usable_size): CPPFLAGS += $(call rename,aligned_alloc malloc_usable_size)
 
+# Without an instruction for a_crash, musl writes to address 0, and gcc then drops the allocator's check for overflows.
+ifeq ($(ARCH),aarch64)
+CPPFLAGS += -Da_crash=__builtin_trap
+endif
+
 # -fwhole-program drops unused code and hides mimalloc's names, which a program's own copy would collide with.
 $(call objects,mimalloc): CFLAGS += -std=gnu11 -fbuiltin -fno-builtin-malloc -fwhole-program
 $(call objects,mimalloc): CPPFLAGS += -Imimalloc -Imimalloc/include -idirafter $(shell $(CC) -print-file-name=include)
