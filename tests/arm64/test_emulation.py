@@ -63,7 +63,8 @@ class Emulation(ApplicationTest):
         self.assertIn("equal", self.cairn(ARM, "reproduce", "--with=none", "."))
 
     def test_a_twin_runs_in_place_of_its_program_only_when_asked_for(self) -> None:
-        twins = self.write("packages/bootstrap/twins/Containerfile", "FROM scratch\nCOPY busybox* /\n").parent
+        definition = "FROM scratch\nCOPY busybox* /usr/libexec/twins/\n"
+        twins = self.write("packages/bootstrap/twins/Containerfile", definition).parent
         self.call("cc", "-static", self.write("twin.c", TWIN), "-o", twins / "busybox")
         (twins / "busybox.start").write_bytes(self.busybox.read_bytes()[:256])
         recipe = self.write("packages/core/a/Containerfile", 'FROM scratch\nCOPY busybox /\nRUN ["/busybox", "true"]\n')

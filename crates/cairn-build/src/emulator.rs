@@ -20,8 +20,10 @@ pub const NAME: &str = "qemu 10.0.13";
 /// The oldest common arm64 CPU, and a recent one for the second build of `reproduce`.
 pub const CPU: &str = "cortex-a53";
 pub const OTHER_CPU: &str = "neoverse-n1";
-/// The amd64 package with the twins: each program as `NAME`, and the start of its arm64 original as `NAME.start`.
+/// The amd64 package with the twins.
 pub const TWINS: &str = "bootstrap/twins";
+/// Where its image has each program as `NAME`, and the start of its arm64 original as `NAME.start`.
+pub(crate) const TWINS_DIRECTORY: &str = "usr/libexec/twins";
 
 const PACKAGE: &str = "pool/main/q/qemu/qemu-user_10.0.13+ds-0+deb13u1_amd64.deb";
 const SNAPSHOT: &str = "http://snapshot.debian.org/archive/debian/20261121T150000Z";

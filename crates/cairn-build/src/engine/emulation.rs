@@ -39,7 +39,12 @@ impl Engine {
         let mut emulation =
             Emulation { directory, cpu: self.options.circumstances.emulated_cpu, ..Emulation::default() };
         for layer in self.options.twins.iter().rev() {
-            let directory = self.store.tree_path(&self.trees.of_layer(layer)?.id);
+            let tree = self.store.tree_path(&self.trees.of_layer(layer)?.id).canonicalize()?;
+            let directory = tree.join(emulator::TWINS_DIRECTORY);
+            // A link could lead to the host's files.
+            if !directory.canonicalize().is_ok_and(|real| real == directory) {
+                continue;
+            }
             for file in fs::read_dir(&directory)? {
                 let file = file?;
                 if let Some(name) = file.file_name().to_string_lossy().strip_suffix(".start")
