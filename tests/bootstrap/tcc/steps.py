@@ -20,7 +20,7 @@ ROWS = [
     ("bin/seed", "turns pairs of hex digits into bytes; the only file that is not text", ["hex0.hex0"]),
     ("bin/hex0", "the same, made by itself from its listing", []),
     ("bin/hex1", "names places, computes the distances between them, reports mistakes", ["hex1.hex0"]),
-    ("bin/asm", "knows the processor's instructions by name", ["asm.hex1"]),
+    ("bin/asm", "knows the CPU's instructions by name", ["asm.hex1"]),
     ("bin/scc", "compiles expressions, functions and structures: Small C", ["scc.asm"]),
     ("bin/run", "starts one command after another and stops at the first failure", ["cc/lib.c", "tools/run.c"]),
     ("bin/sha256", "proves a file", ["tools/sha256.c"]),
@@ -41,7 +41,7 @@ SCRIPTS = ["Containerfile", "stage0.run"]
 # stage 1 needs.  Nobody has to read their sources to believe tcc.
 IMAGE_ROWS = [
     ("bin/cp", "copies a file (not in the image)", ["install.run", "tools/entry.c", "tools/cp.c"]),
-    ("bin/mkdir", "makes folders", ["tools/mkdir.c"]),
+    ("bin/mkdir", "makes directories", ["tools/mkdir.c"]),
     ("rootfs/bin/ungz", "undoes gzip", ["tools/ungz.c"]),
     *((f"rootfs/bin/{name}", "as above, by tcc", []) for name in ("run", "sha256", "unbz2", "untar", "patch")),
 ]
