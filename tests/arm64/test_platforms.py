@@ -63,6 +63,13 @@ class Platforms(ApplicationTest):
         self.assertEqual(amd[:2], [TOP, self.amd])
         self.assertEqual(arm, [f"{TOP}-arm64", self.arm, "embedded", "qemu"])
 
+    def test_lint_reads_the_opaque_list_of_the_arm64_definition(self) -> None:
+        for name in BASE, f"{BASE}-arm64":
+            self.world.recipe(name).with_name("opaque").write_text("gone  for tests\n")
+        findings = self.world.cairn("ada", "lint", ARM, BASE, status=1)
+        self.assertIn(f"{BASE}-arm64/opaque:1", findings)
+        self.assertNotIn(f"{BASE}/opaque", findings)
+
     def test_estimates_allow_for_the_emulator(self) -> None:
         (self.world.tree / "times.tsv").write_text(f"10\t{BASE}\n10\t{TOP}\n")
 

@@ -53,7 +53,7 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let mut sources = Sources::default();
     let (listed, removed) = (list(package)?, deletions::patterns(&package.recipe));
     let mut idle: BTreeSet<usize> = listed.iter().map(|line| line.number).collect();
-    let place = format!("packages/{}/{OPAQUE}", package.name);
+    let place = package.path_of(OPAQUE);
     let is_list = is_list(package);
     for (checksum, source) in &package.needs.sources {
         let Some(found) = sources.files(package, store, checksum, &source.url)? else { continue };
@@ -173,9 +173,10 @@ fn finding(place: String, message: String, hint: String) -> Finding {
 fn list(package: &Package) -> Result<Vec<Line>> {
     // It may be a link to that of another package.
     let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
-    let file = format!("{}/{OPAQUE}", package.name);
-    let text = read_text(packages, &file).map_err(doing(format!("read packages/{file}")))?;
-    let bad = |error| Failure::failed(format!("packages/{file}: {error}"));
+    let place = package.path_of(OPAQUE);
+    let Some(file) = place.strip_prefix("packages/") else { return Ok(Vec::new()) };
+    let text = read_text(packages, file).map_err(doing(format!("read {place}")))?;
+    let bad = |error| Failure::failed(format!("{place}: {error}"));
     opaque_list::parse(&text.unwrap_or_default()).map_err(bad)
 }
 
