@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #define LIST(...) ((char *[]){ __VA_ARGS__, NULL })
+#define EMULATOR "/dev/.emulator"
 #define TARGET "aarch64-linux-musl"
 #define GCC "/usr/lib/gcc/" TARGET "/" VERSION
 #define CXX GCC "/../../../../include/c++/" VERSION
@@ -34,6 +35,14 @@ static bool has_prefix(char **arguments, const char *prefix)
 	return false;
 }
 
+static bool has_other_sysroot(char **arguments)
+{
+	for (; *arguments; arguments++)
+		if (strcmp(*arguments, "-isysroot") == 0 && (!arguments[1] || strcmp(arguments[1], "/") != 0))
+			return true;
+	return false;
+}
+
 /* Returns the new end of the command. */
 static char **append(char **end, char **arguments)
 {
@@ -43,15 +52,35 @@ static char **append(char **end, char **arguments)
 	return end;
 }
 
+static bool is_driver(const char *name)
+{
+	return strcmp(name, "gcc") == 0 || strcmp(name, "g++") == 0;
+}
+
+/* The twin only compiles and links: it answers no questions, and uses no other tools or system than stage 3's. */
+static bool needs_original_driver(const char *original, char **arguments)
+{
+	char **prefixes = LIST("-###", "--", "-B", "-dump", "-flto", "-fno-lto", "-fuse-l", "-isysroot", "-print", "-v", "@",
+			       "-march=native", "-mcpu=native", "-mtune=native");
+	char real[PATH_MAX];
+
+	for (; *prefixes; prefixes++)
+		if (has_prefix(arguments, *prefixes))
+			return true;
+	return !realpath(original, real) || strncmp(real, "/usr/bin/", 9) != 0 || access(GCC "/specs", F_OK) == 0;
+}
+
 /* Stage 2 has no link-time optimization, and its verbose output names its own directories. */
-static bool needs_original(const char *name, char **arguments)
+static bool needs_original(const char *name, const char *original, char **arguments)
 {
 	const char *gcc_options = getenv("COLLECT_GCC_OPTIONS");
 
+	if (is_driver(name))
+		return needs_original_driver(original, arguments);
 	if (strcmp(name, "ld") == 0)
 		return (gcc_options && strstr(gcc_options, "'-flto")) || has(arguments, "--verbose");
 	if (strncmp(name, "cc1", 3) == 0)
-		return has_prefix(arguments, "-flto") || has(arguments, "-isysroot") || has(arguments, "-v");
+		return has_prefix(arguments, "-flto") || has_other_sysroot(arguments) || has(arguments, "-v");
 	return false;
 }
 
@@ -60,6 +89,8 @@ static void append_with_directories(char **end, const char *name, char **argumen
 {
 	if (strcmp(name, "ld") == 0)
 		end = append(end, LIST("--sysroot=/"));
+	if (is_driver(name))
+		end = append(end, LIST("--sysroot=/", "-specs=" EMULATOR "/twins/driver.specs"));
 	end = append(end, arguments);
 	if (strncmp(name, "cc1", 3) != 0 || has(arguments, "-nostdinc"))
 		return;
@@ -78,8 +109,8 @@ int main(int argc, char **argv)
 	}
 	char *name = strrchr(argv[0], '/') + 1, *original = argv[1], *argv0 = argv[2], **arguments = argv + 3;
 
-	if (needs_original(name, arguments)) {
-		strcpy(program, "/dev/.emulator/bin/qemu");
+	if (needs_original(name, original, arguments)) {
+		strcpy(program, EMULATOR "/bin/qemu");
 		append(append(command, LIST(program, "-cpu", "cortex-a53", "-0", argv0, original)), arguments);
 	} else {
 		snprintf(program, sizeof program, "%s.x86", argv[0]);
