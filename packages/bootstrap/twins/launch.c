@@ -96,7 +96,10 @@ static void append_with_directories(char **end, const char *name, char **argumen
 		return;
 	if (strcmp(name, "cc1plus") == 0 && !has(arguments, "-nostdinc++"))
 		end = append(end, LIST("-isystem", CXX, "-isystem", CXX "/" TARGET, "-isystem", CXX "/backward"));
-	append(end, LIST("-isystem", "/usr/local/include", "-isystem", "/usr/include", "-isystem", GCC "/include"));
+	/* Unlike a built-in directory, a missing one from -isystem can cause a warning. */
+	if (access("/usr/local/include", F_OK) == 0)
+		end = append(end, LIST("-isystem", "/usr/local/include"));
+	append(end, LIST("-isystem", "/usr/include", "-isystem", GCC "/include"));
 }
 
 int main(int argc, char **argv)
