@@ -139,19 +139,13 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
             compiler: false,
         });
     }
-    if package.application.is_none() {
-        found.extend(installed(package)?);
-    }
+    found.extend(installed(package)?);
     Ok(found)
 }
 
 /// The opaque files of a package's sources that get into its image, and its starting compilers.
 fn installed(package: &Package) -> Result<Vec<Opaque>> {
-    // It may be a link to the list of another package.
-    let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
-    let text = tree::read_text(packages, &package.path_of(OPAQUE)["packages/".len()..])
-        .map_err(doing(format!("read {OPAQUE} of {}", package.name)))?;
-    let text = text.unwrap_or_default();
+    let text = package.opaque_list().map_err(doing(format!("read {OPAQUE} of {}", package.name)))?;
     let line = |line: &str| {
         let (pattern, reason) = line.trim().split_once(char::is_whitespace)?;
         let (keyword, what) = reason.split_once(':')?;

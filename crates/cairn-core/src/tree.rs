@@ -138,6 +138,15 @@ impl Package {
         }
     }
 
+    /// The text of its file `opaque`, which may be a link to another package's. Empty if it has none.
+    pub fn opaque_list(&self) -> Result<String, Error> {
+        let packages = self.dir.ancestors().nth(2).unwrap_or(&self.dir);
+        match self.path_of(OPAQUE).strip_prefix("packages/") {
+            Some(path) => Ok(read_text(packages, path)?.unwrap_or_default()),
+            None => Ok(String::new()),
+        }
+    }
+
     /// The name under which its logs are kept. Applications in different directories may share a name.
     pub fn log_name(&self) -> Name {
         if self.application.is_some() {

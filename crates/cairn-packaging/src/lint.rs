@@ -41,7 +41,7 @@ impl Finding {
 /// What `cairn new` left for the author to write.
 fn untouched(package: &Package, file: &str, text: &str) -> Option<Finding> {
     let line = crate::new::template::untouched(text)?;
-    let place = format!("packages/{}/{file}:{line}", package.name);
+    let place = format!("{}:{line}", package.path_of(file));
     let message = "still the text of the template".to_owned();
     Some(Finding::about("template", place, message, "say it in your own words".to_owned()))
 }
@@ -56,7 +56,7 @@ pub fn definition(tree: &Tree, package: &Package) -> Vec<Finding> {
     match tree.tests.get(&package.name) {
         Some(Err(error)) => found.push(Finding {
             rule: "test",
-            place: format!("packages/{}/test", package.name),
+            place: package.path_of(TEST),
             message: "cannot read the test".to_owned(),
             hint: error.to_string(),
             shown: error.to_string(),

@@ -10,7 +10,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tar::{Accept, Entry, Kind, Reader};
 use cairn_core::text::count;
-use cairn_core::tree::Package;
+use cairn_core::tree::{Package, RECIPE};
 use std::io::BufReader;
 
 /// Where installers put what people read elsewhere.
@@ -43,7 +43,7 @@ pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Fi
 }
 
 fn finding(package: &Package, rule: &'static str, what: &str) -> Finding {
-    let place = format!("packages/{}/Containerfile", package.name);
+    let place = package.path_of(RECIPE);
     let hint = match rule {
         "licence" => "install -Dm644 COPYING rootfs/usr/share/licenses/NAME/COPYING",
         "owner" => "chown -R 0:0 rootfs; install -p, cp -a and tar keep owners",

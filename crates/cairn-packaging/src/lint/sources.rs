@@ -17,7 +17,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::parallel;
 use cairn_core::plan::SourceUrl;
 use cairn_core::store::Store;
-use cairn_core::tree::{OPAQUE, Package, read_text};
+use cairn_core::tree::{OPAQUE, Package, RECIPE};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
@@ -115,7 +115,7 @@ impl Sources {
             Some(Ok(files)) => return Ok(Some(files.into_iter().map(named).collect())),
             None => self.unseen.push(url.to_string()),
             Some(Err(why)) => self.findings.push(finding(
-                format!("packages/{}/Containerfile", package.name),
+                package.path_of(RECIPE),
                 format!("{url}: cannot be read: {why}"),
                 "use another archive of the same sources".to_owned(),
             )),
@@ -150,12 +150,7 @@ fn missing_fixes(package: &Package, store: &Store) -> Vec<Finding> {
             let message = format!("{number} is fixed in {}, and not here", source.url.file_name());
             let hint =
                 "debian-fixes with a pattern for its patch, or a comment that says why it does not matter";
-            Finding::about(
-                "fixes",
-                format!("packages/{}/Containerfile", package.name),
-                message,
-                hint.to_owned(),
-            )
+            Finding::about("fixes", package.path_of(RECIPE), message, hint.to_owned())
         }));
     }
     findings
@@ -171,13 +166,10 @@ fn finding(place: String, message: String, hint: String) -> Finding {
 }
 
 fn list(package: &Package) -> Result<Vec<Line>> {
-    // It may be a link to that of another package.
-    let packages = package.dir.ancestors().nth(2).unwrap_or(&package.dir);
     let place = package.path_of(OPAQUE);
-    let Some(file) = place.strip_prefix("packages/") else { return Ok(Vec::new()) };
-    let text = read_text(packages, file).map_err(doing(format!("read {place}")))?;
+    let text = package.opaque_list().map_err(doing(format!("read {place}")))?;
     let bad = |error| Failure::failed(format!("{place}: {error}"));
-    opaque_list::parse(&text.unwrap_or_default()).map_err(bad)
+    opaque_list::parse(&text).map_err(bad)
 }
 
 /// What is in a source; `None` if it is not in the store, an error if it is no archive.
