@@ -42,6 +42,8 @@ package core/bad 1.2.3 "$(from_pool bad .orig.tar.gz /source)"
 package bootstrap/first 1.2.3 "$(from_pool lib .orig.tar.gz /source)"
 package pallet/lib 1.2.3 'COPY --from=core/lib / /' 'ENV LIB_VERSION=1.2.3'
 package pallet/lib-dev 1.2.3 'COPY --from=pallet/lib / /'
+package core/lib-arm64 1.2.3 'COPY --from=core/shell / /'
+package core/lib-aarch64 1.2.3 'COPY --from=core/lib / /' 'FROM fetch AS build'
 package core/lib-client 1.2.3 'COPY --from=core/lib /source /'
 package user/app 7 'COPY --from=core/lib / /'
 package core/shell 1 'COPY busybox /bin/sh'
@@ -67,9 +69,10 @@ check_equal "and leaves that package and the bootstrap chain alone" "" \
     "$(git status --porcelain && git diff HEAD~ -- packages/core/bad packages/bootstrap)"
 check_equal "the other fix is on a branch, with its CVEs" \
     $'core/lib: update to 1.2.4\nFixes CVE-2025-1111\nFixes CVE-2025-2222' \
-    "$(git -C "$work/origin" log --branches='updates/*' --format=%B | grep -E 'update|CVE')"
+    "$(git -C "$work/origin" log --branches='updates/*' --format=%B | grep -E 'update to|CVE')"
 check_equal "patches, the shared archive and all that repackages it have moved too" "" \
     "$(grep -rE '1\.2\.3|-1\.debian' packages/core/lib* packages/pallet)"
+check "the commit says what is left to do for arm64" grep 'test of core/lib-arm64' <(git log -1)
 check "the committed digests are right, also those of its users" "$cairn" --home "$work/other" build
 check "the new source has the date of its index" grep 'debian-security/20250301T.*lib_1.2.4.orig' mirrors.tsv
 check "a source that is still used keeps its date" grep lib_1.2.3.orig mirrors.tsv

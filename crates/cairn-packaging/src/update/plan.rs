@@ -13,7 +13,8 @@ use crate::new::locked;
 use crate::version::{branch, translate};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::tree::{Name, Package, RECIPE, TEST};
+use cairn_core::platform::Platform;
+use cairn_core::tree::{Name, Package, RECIPE, TEST, read_text};
 use cairn_core::{containerfile, plan};
 use cairn_fetch::fetch::debian::{VARIABLE, spelled};
 use cairn_fetch::fetch::mirrors::REPACKED;
@@ -130,7 +131,8 @@ impl Planner<'_> {
         );
         if moves_version {
             self.test(package, &version, &renames);
-            self.repackagers(package, &version, &renames);
+            self.variant(package, &version)?;
+            self.repackagers(package, &version, &renames)?;
             self.lists(package, &version, &swaps[0])?;
         }
         Ok(())
@@ -209,7 +211,7 @@ impl Planner<'_> {
     }
 
     fn record(&mut self, package: &Package, (from, to): &Pair, text: String) {
-        self.plan.files.insert(format!("packages/{}/{RECIPE}", package.name), text.clone());
+        self.plan.files.insert(package.path_of(RECIPE), text.clone());
         self.plan.edits.retain(|edit| edit.package != package.name);
         let old_text = package.recipe.text.to_string();
         self.plan.edits.push(Edit {
@@ -244,17 +246,38 @@ impl Planner<'_> {
             |line: &str| is_distinct || line.to_lowercase().contains("version") || line.contains(" -V");
         let text = rename(&edit::replace_in(&test.recipe.text, &pairs, is_meant), renames);
         if text != *test.recipe.text {
-            self.plan.files.insert(format!("packages/{}/{TEST}", package.name), text);
+            self.plan.files.insert(package.path_of(TEST), text);
         }
     }
 
+    /// `NAME-arm64` has the version of `NAME`. It is not built here, so its sources and test are left to a person.
+    fn variant(&mut self, package: &Package, version: &Pair) -> Result<()> {
+        let variant = Platform::Arm64.variant_of(&package.name);
+        let path = format!("packages/{variant}/{RECIPE}");
+        let Some(text) = read_text(self.context.root, &path).map_err(doing(format!("read {path}")))? else {
+            return Ok(());
+        };
+        if edit::version(&text) == Some(&version.0) {
+            self.plan.files.insert(path, edit::set_version(&text, version));
+        }
+        self.plan.remarks.push(format!(
+            "check the hashes and the test of {variant}, then: cairn build --update --platform {} {}",
+            Platform::Arm64,
+            package.name
+        ));
+        Ok(())
+    }
+
     /// What repackages `part` has the version of the part with its name or, without one, of any part.
-    fn repackagers(&mut self, part: &Package, version: &Pair, renames: &[Pair]) {
+    /// So has `NAME-aarch64`, which cross-compiles the sources in the image of `NAME`.
+    fn repackagers(&mut self, part: &Package, version: &Pair, renames: &[Pair]) -> Result<()> {
         let tree = self.context.tree;
         for name in tree.dependents(&part.name) {
             let package = &tree.packages[name];
             let main = package.dependencies().into_iter().find(|part| part.base() == name.base());
-            if upstream::borrows_version(package)
+            let is_cross_build = package.needs.sources.is_empty()
+                && name.base() == format!("{}-{}", part.name.base(), Platform::Arm64.machine());
+            if (is_cross_build || upstream::borrows_version(package))
                 && main.is_none_or(|main| *main == part.name)
                 && edit::version(&package.recipe.text) == Some(&version.0)
                 && self.plan.edits.iter().all(|edit| edit.package != *name)
@@ -265,9 +288,11 @@ impl Planner<'_> {
                     rename(&edit::set_version(&package.recipe.text, version), renames),
                 );
                 self.test(package, version, renames);
-                self.repackagers(package, version, renames);
+                self.variant(package, version)?;
+                self.repackagers(package, version, renames)?;
             }
         }
+        Ok(())
     }
 
     /// A program's list of dependencies is written again from the lock file in its new archive.
