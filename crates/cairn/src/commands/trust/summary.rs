@@ -6,6 +6,7 @@ use crate::output::{Prospect, count, duration};
 use crate::project::Project;
 use cairn_core::graph;
 use cairn_core::json::Value;
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use cairn_sign::impact::{self, Use};
@@ -49,8 +50,11 @@ impl Change {
         // Pallets are what people run.
         above.sort_by_key(|(name, _)| name.group() != "pallet");
         let all: Vec<Name> = changed.iter().chain(above.iter().map(|(name, _)| name)).cloned().collect();
-        let tasks = Prospect::new(Arc::default(), Project::find(global)?.times(), 1)
-            .tasks(&all, &vec![None; all.len()]);
+        let mut prospect = Prospect::new(Arc::default(), Project::find(global)?.times(), 1);
+        if tree.platform != Platform::NATIVE {
+            prospect = prospect.emulated(false);
+        }
+        let tasks = prospect.tasks(&all, &vec![None; all.len()]);
         Ok(Some(Change { changed, above, seconds: tasks.left(|_| 0.0), untimed: tasks.unknown() }))
     }
 
