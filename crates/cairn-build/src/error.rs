@@ -304,6 +304,9 @@ impl StepFailure {
             Cause::Source(_) => {
                 Some("give another location in mirrors.tsv, or a directory in CAIRN_SOURCES".to_owned())
             }
+            Cause::Io(error) if error.kind() == io::ErrorKind::InvalidFilename => {
+                Some("shorten the path, or delete it in the RUN that creates it".to_owned())
+            }
             Cause::Layers(_) => Some(
                 "FROM scratch AS all    # a stage that takes the files of many copies,\n\
                  COPY --from=all / /    # and a last stage that has them in one layer"

@@ -46,6 +46,17 @@ fn packages_built_at_once_give_the_images_that_they_give_one_by_one() {
 }
 
 #[test]
+fn a_path_that_is_too_long_to_store_is_named() {
+    let area = Area::new();
+    let deeper = format!(" , mkdir /new , rename /deep /new/{} , rename /new /deep", "x".repeat(200));
+    let command = format!("/tool mkdir /deep{}", deeper.repeat(25));
+    area.package("core/deep", &format!("TOOL\nRUN {:?}", command.split(' ').collect::<Vec<_>>()));
+    let error = area.build("core/deep").0.expect_err("the path has 5000 bytes");
+    assert!(error.to_string().starts_with("core/deep: stage base: /deep/xxx"), "{error}");
+    assert!(error.hint().is_some_and(|hint| hint.contains("delete it")));
+}
+
+#[test]
 fn an_empty_stage_can_be_copied() {
     let area = Area::new();
     let recipe = "FROM scratch AS empty\nFROM scratch AS half\nCOPY --from=empty / /d/\nFROM scratch\nCOPY --from=half . /";

@@ -221,15 +221,26 @@ pub fn walk(root: &Path, path: &[u8], visit: &mut Visit<'_>) -> io::Result<()> {
             }
             owner::with_mode(root, &meta, 0o700, list)?
         }
-        entries => entries?,
+        entries => entries.map_err(|error| name_long_path(error, path))?,
     };
     for (meta, entry) in entries {
         let disk = entry.path();
         let inner = join(path, entry.file_name().as_bytes());
-        visit(&disk, &inner, &meta)?;
+        visit(&disk, &inner, &meta).map_err(|error| name_long_path(error, &inner))?;
         if meta.is_dir() {
             walk(&disk, &inner, visit)?;
         }
     }
     Ok(())
+}
+
+/// Says which path is meant if the kernel finds one too long.
+fn name_long_path(error: io::Error, path: &[u8]) -> io::Error {
+    if error.kind() != io::ErrorKind::InvalidFilename {
+        return error;
+    }
+    let start: String = String::from_utf8_lossy(path).chars().take(80).collect();
+    let message =
+        format!("/{start}… is too long: a path may have 4096 bytes, including the store's directory");
+    io::Error::new(error.kind(), message)
 }
