@@ -106,6 +106,8 @@ pub enum Event {
     PackageFailed {
         /// Which.
         package: Name,
+        /// The error's first line, if the build continues and may not end for hours.
+        reason: Option<String>,
     },
 }
 

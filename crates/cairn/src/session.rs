@@ -249,7 +249,7 @@ pub fn fetch(
             package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err())
         };
         for package in left.iter().filter(lacks) {
-            engine.progress.event(&Event::PackageFailed { package: package.name.clone() });
+            engine.progress.event(&Event::PackageFailed { package: package.name.clone(), reason: None });
         }
     })
 }

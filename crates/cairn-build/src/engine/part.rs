@@ -62,7 +62,7 @@ impl Engine {
             self.remember(&estimate_name, StepTime::sum(&steps));
         }
         self.store.sync()?;
-        ran.inspect_err(|_| package.tell(&Event::PackageFailed { package: name.clone() }))?;
+        ran.inspect_err(|_| package.tell(&Event::PackageFailed { package: name.clone(), reason: None }))?;
         let part = Part { name: name.clone(), stage, steps, seconds: started.elapsed().as_secs_f64() };
         package.tell(&Event::StageFinished {
             package: name.clone(),

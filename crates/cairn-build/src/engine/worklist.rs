@@ -126,7 +126,7 @@ impl Engine {
             let place = rest[index];
             let had = tasks[place].needs.iter().filter_map(|need| done[*need].clone());
             let package = self.package(&names[place], had.chain(fresh).collect());
-            self.one(&package, names, tasks, place)
+            self.one(&package, names, tasks, place, on_failure)
         });
         for (place, result) in rest.iter().zip(results) {
             done[*place] = result;
@@ -141,9 +141,12 @@ impl Engine {
         names: &[Name],
         tasks: &[Task],
         place: usize,
+        on_failure: OnFailure,
     ) -> Result<Arc<Built>, Error> {
-        let built = package.build().inspect_err(|_| {
-            self.progress.event(&Event::PackageFailed { package: names[place].clone() });
+        let built = package.build().inspect_err(|error| {
+            let reason = error.to_string().lines().next().map(str::to_owned);
+            let reason = reason.filter(|_| on_failure == OnFailure::KeepGoing);
+            self.progress.event(&Event::PackageFailed { package: names[place].clone(), reason });
         })?;
         self.tell_finished(&built);
         self.prove(names, tasks, place, &built)?;

@@ -77,7 +77,7 @@ fn value(event: &Event) -> Value {
                 ("cached", Value::Bool(*cached)),
             ],
         ),
-        Event::PackageFailed { package } => {
+        Event::PackageFailed { package, .. } => {
             named("package-failed", vec![("package", package.as_str().into())])
         }
     }

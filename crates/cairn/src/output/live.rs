@@ -199,9 +199,11 @@ impl State {
                 self.over(package);
                 return vec![self.finished(&format!("{package}:{stage}"), *seconds, *steps)];
             }
-            Event::PackageFailed { package } => {
+            Event::PackageFailed { package, reason } => {
                 self.over(package);
-                return vec![format!("{} {package}", self.paint("31", "✗"))];
+                let mut lines = vec![format!("{} {package}", self.paint("31", "✗"))];
+                lines.extend(reason.iter().map(|reason| format!("  {}", visible(reason))));
+                return lines;
             }
         }
         Vec::new()

@@ -51,6 +51,9 @@ impl Progress for Plain {
                 if let Some(line) = line(other) {
                     eprintln!("{}", visible(&line));
                 }
+                if let Event::PackageFailed { reason: Some(reason), .. } = other {
+                    eprintln!("  {}", visible(reason));
+                }
             }
         }
     }
@@ -79,7 +82,7 @@ fn line(event: &Event) -> Option<String> {
         Event::StageFinished { package, stage, seconds, steps } => {
             format!("{package}:{stage} in {}; its steps took {}", duration(*seconds), duration(*steps))
         }
-        Event::PackageFailed { package } => format!("{package}: failed"),
+        Event::PackageFailed { package, .. } => format!("{package}: failed"),
         _ => return None,
     })
 }
