@@ -281,6 +281,9 @@ impl StepFailure {
     fn hint(&self) -> Option<String> {
         let package = &self.package;
         match &self.cause {
+            Cause::Sandbox(cairn_sandbox::Error::Exec { .. }) => Some(
+                "check the program's path and mode, and that the stage contains its interpreter".to_owned(),
+            ),
             Cause::Sandbox(error) => {
                 let doctor = "cairn doctor    # says what this machine lacks";
                 Some(error.remedy().unwrap_or_else(|| doctor.to_owned()))

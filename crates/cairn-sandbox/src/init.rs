@@ -248,7 +248,9 @@ impl Watch<'_> {
             }
         }
         answers.report();
-        match (word.or_else(|| self.hear()), ended) {
+        // A command that ends before the first wait has left its listener unread, ahead of its failure.
+        let mut unread = word.into_iter().chain(std::iter::from_fn(|| self.hear()));
+        match (unread.find(|heard| matches!(heard, Heard::Failure(_))), ended) {
             (Some(Heard::Failure(Word { step, errno })), _) => {
                 Report::Failed { step, index: 0, errno }.send(&self.plan.report);
             }
