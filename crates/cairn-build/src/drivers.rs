@@ -34,6 +34,9 @@ use crate::copy::archive;
 use crate::sources::{SourceError, Sources};
 pub use foreign::Foreign;
 
+/// The name of cairn's own engine.
+pub const EMBEDDED: &str = "embedded";
+
 /// The longest list of layers in a docker-archive, in bytes.
 const MAX_MANIFEST: u64 = 1 << 20;
 

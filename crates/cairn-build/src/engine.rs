@@ -162,6 +162,8 @@ pub struct Built {
     /// How long its steps took in sum, whenever they were executed; 0 if it was there
     /// already.
     pub steps: f64,
+    /// Another engine has built it since.
+    is_displaced: bool,
 }
 
 /// A package that is being built, for as long as this lives.

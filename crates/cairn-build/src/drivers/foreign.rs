@@ -48,6 +48,8 @@ pub struct ForeignError {
 }
 
 impl Foreign {
+    pub const ALL: [Foreign; 3] = [Foreign::Docker, Foreign::Podman, Foreign::Buildah];
+
     /// The program's name, and the engine's.
     pub fn name(self) -> &'static str {
         match self {

@@ -83,7 +83,7 @@ impl Package<'_> {
         };
         record.save(&self.engine.store)?;
         let seconds = started.elapsed().as_secs_f64();
-        Ok(Some(Built { cached: false, seconds, steps: seconds, record }))
+        Ok(Some(Built { cached: false, seconds, steps: seconds, record, is_displaced: false }))
     }
 
     /// The layers as another engine makes them.
@@ -126,7 +126,7 @@ impl Package<'_> {
         let (manifest, config_digest) = (assembled.manifest_digest, assembled.config_digest);
         let record = self.record(config, manifest, config_digest, layers, started);
         let seconds = started.elapsed().as_secs_f64();
-        Ok(Built { cached: false, seconds, steps: seconds, record })
+        Ok(Built { cached: false, seconds, steps: seconds, record, is_displaced: false })
     }
 
     fn record(

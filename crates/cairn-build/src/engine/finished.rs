@@ -12,6 +12,7 @@ use super::pulled::{self, Alone};
 use super::schedule::Task;
 use super::{Built, Engine, order};
 use crate::chain::Trees;
+use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::record::{BuildRecord, Origin};
 
@@ -105,10 +106,18 @@ impl Engine {
                 if built.is_none() && !node.name.is_upstream_test() {
                     roots.extend(self.begun(&package));
                 }
+                if built.is_none() {
+                    let by_any_engine = BuildRecord::load(&self.store, Origin::Built, &package.definition)?;
+                    built = by_any_engine.map(Built::before);
+                }
             }
             if let Some(built) = built {
                 let origins = [Origin::Built, Origin::Pulled, Origin::Remote];
                 roots.extend(origins.map(|origin| origin.key(&built.record.definition)));
+                let engines = Foreign::ALL.map(Foreign::name).into_iter().chain([EMBEDDED]);
+                roots.extend(
+                    engines.map(|engine| BuildRecord::displaced_key(&built.record.definition, engine)),
+                );
                 roots.push(super::reproduced::reproduced_key(&built.record));
                 roots.extend(built.record.layers.iter().map(Trees::layer_key));
                 finished.insert(node.name, Arc::new(built));

@@ -11,7 +11,7 @@ use cairn_core::store::{Guard, Lock};
 use cairn_core::tree::{self, Name};
 
 use super::{Built, Engine};
-use crate::drivers::Foreign;
+use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::progress::Event;
 use crate::record::{BuildRecord, Origin};
@@ -30,7 +30,7 @@ pub struct Package<'a> {
 impl Built {
     /// What was there already.
     pub(super) fn before(record: BuildRecord) -> Self {
-        Self { cached: true, seconds: 0.0, steps: 0.0, record }
+        Self { cached: true, seconds: 0.0, steps: 0.0, record, is_displaced: false }
     }
 }
 
@@ -72,7 +72,7 @@ impl Engine {
 
     /// What a record calls the engine of this build.
     pub(super) fn name(&self) -> &'static str {
-        self.options.foreign.map_or("embedded", Foreign::name)
+        self.options.foreign.map_or(EMBEDDED, Foreign::name)
     }
 
     /// `name`, and what it needs.
@@ -95,12 +95,17 @@ impl Engine {
 impl Package<'_> {
     /// The record of this definition, if all that it names is there.
     pub fn finished(&self) -> Result<Option<Built>, Error> {
-        for origin in [self.local_origin(), Origin::Remote] {
-            if let Some(record) = self.engine.whole(&origin.key(&self.definition))? {
-                return Ok(Some(Built::before(record)));
-            }
+        let (engine, origin) = (self.engine, self.local_origin());
+        if let Some(record) = engine.whole(&origin.key(&self.definition))? {
+            return Ok(Some(Built::before(record)));
         }
-        Ok(None)
+        if origin == Origin::Built
+            && let Some(record) =
+                engine.whole(&BuildRecord::displaced_key(&self.definition, engine.name()))?
+        {
+            return Ok(Some(Built { is_displaced: true, ..Built::before(record) }));
+        }
+        Ok(engine.whole(&Origin::Remote.key(&self.definition))?.map(Built::before))
     }
 
     /// The origin of what this machine builds of it.

@@ -113,8 +113,22 @@ impl BuildRecord {
         Ok(record.filter(|record| record.origin == origin))
     }
 
-    /// Stores the record under the key of its origin.
+    /// Where the store keeps the build of `definition` by `engine` once another engine has built it too.
+    pub(super) fn displaced_key(definition: &Digest, engine: &str) -> Digest {
+        let mut key = crate::steps::Key::new("displaced build record");
+        key.bytes(definition.as_bytes());
+        key.bytes(engine.as_bytes());
+        key.finish()
+    }
+
+    /// Stores the record under the key of its origin. A build by another engine moves to its own key.
     pub fn save(&self, store: &Store) -> Result<(), store::Error> {
+        if self.origin == Origin::Built
+            && let Some(earlier) = Self::load(store, Origin::Built, &self.definition)?
+            && earlier.engine != self.engine
+        {
+            store.put_step(&Self::displaced_key(&self.definition, &earlier.engine), &earlier.encode())?;
+        }
         store.put_step(&self.origin.key(&self.definition), &self.encode())
     }
 

@@ -94,6 +94,10 @@ impl Engine {
         };
         for (place, built) in done.iter().enumerate() {
             if let Some(built) = built {
+                // A signature names the engine that was last asked to build.
+                if built.is_displaced {
+                    built.record.save(&self.store)?;
+                }
                 self.tell_finished(built);
                 self.prove(names, tasks, place, built)?;
             }

@@ -6,7 +6,7 @@
 use super::second_site::Elsewhere;
 use crate::Engine;
 use crate::diff::Known;
-use crate::drivers::Foreign;
+use crate::drivers::{EMBEDDED, Foreign};
 use crate::reproduce::{Same, Witness, conditions};
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
@@ -64,7 +64,7 @@ impl<'a> Child<'a> {
         let mut options = vec![
             format!("--jobs={}", engine.options.jobs),
             format!("--cpus={}", engine.options.circumstances.cpus),
-            format!("--engine={}", foreign.map_or("embedded", Foreign::name)),
+            format!("--engine={}", foreign.map_or(EMBEDDED, Foreign::name)),
             format!("--platform={}", engine.tree.platform),
             "--offline".to_owned(),
             "--uncompared".to_owned(),

@@ -3,7 +3,7 @@
 use super::child::Child;
 use super::second_site::Elsewhere;
 use super::{ReproduceError, Reproduced, Same, Witness, ledger};
-use crate::drivers::Foreign;
+use crate::drivers::{EMBEDDED, Foreign};
 use crate::record::BuildRecord;
 use crate::{Built, Engine, Error};
 use cairn_core::failure::{Failure, Result, doing};
@@ -12,9 +12,6 @@ use cairn_core::tree::Name;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::{Arc, Mutex};
-
-/// The name of cairn's own engine.
-pub const EMBEDDED: &str = "embedded";
 
 pub struct Witnesses {
     /// Other engines that must build.
@@ -31,7 +28,7 @@ pub struct Witnesses {
 
 impl Witnesses {
     fn engines(&self, first: &Engine) -> Vec<Foreign> {
-        let mut all = [Foreign::Docker, Foreign::Podman, Foreign::Buildah].into_iter();
+        let mut all = Foreign::ALL.into_iter();
         let mut chosen = self.named.clone();
         chosen.extend(
             all.find(|engine| self.auto && Some(*engine) != first.options.foreign && engine.answers()),

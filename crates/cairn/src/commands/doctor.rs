@@ -24,7 +24,7 @@ pub fn run(global: &Global, output: Output) -> Result<()> {
     }
     checks.extend(sources(global));
     checks.extend([store, network()]);
-    checks.extend([Foreign::Docker, Foreign::Podman, Foreign::Buildah].map(engine));
+    checks.extend(Foreign::ALL.map(engine));
     for check in &checks {
         show(check, output);
     }

@@ -12,11 +12,9 @@ use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, print_json, visible};
 use crate::project::Project;
 use crate::session;
-use cairn_build::drivers::Foreign;
+use cairn_build::drivers::{EMBEDDED, Foreign};
 use cairn_build::reproduce::second_site::Elsewhere;
-use cairn_build::reproduce::witnesses::{
-    EMBEDDED, Witnesses, ask, first, record, require_engines, require_support,
-};
+use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
 use cairn_build::reproduce::{ReproduceError, Reproduced, Same, ledger, recorded};
 use cairn_build::{Built, Engine};
 use cairn_core::graph;
