@@ -106,10 +106,9 @@ impl Engine {
                 if built.is_none() && !node.name.is_upstream_test() {
                     roots.extend(self.begun(&package));
                 }
-                if built.is_none() {
-                    let by_any_engine = BuildRecord::load(&self.store, Origin::Built, &package.definition)?;
-                    built = by_any_engine.map(Built::before);
-                }
+            }
+            if built.is_none() {
+                built = self.built_earlier(&node, &finished)?.map(Built::before);
             }
             if let Some(built) = built {
                 let origins = [Origin::Built, Origin::Pulled, Origin::Remote];
@@ -124,6 +123,21 @@ impl Engine {
             }
         }
         Ok(roots)
+    }
+
+    /// A build that does not count now but may later: one by another engine, or one on an input that must be
+    /// built again and is expected to keep its recorded digest.
+    fn built_earlier(
+        &self,
+        node: &Node,
+        finished: &BTreeMap<Name, Arc<Built>>,
+    ) -> Result<Option<BuildRecord>, Error> {
+        let image =
+            |need: &Name| finished.get(need).map(|built| built.record.image).or_else(|| self.recorded(need));
+        let inputs = node.needs.iter().map(|need| Some((need.clone(), image(need)?))).collect();
+        let Some(inputs) = inputs else { return Ok(None) };
+        let definition = graph::definition_digest(&self.tree.packages[&node.name], &inputs);
+        Ok(BuildRecord::load(&self.store, Origin::Built, &definition)?)
     }
 }
 
