@@ -67,9 +67,10 @@ job() { CAIRN=$cairn CAIRN_REMOTE=$work/origin "$top/ci/job" update; }
 check_status "the daily job reports an update whose test fails" 1 'core/bad: 1.2.4 is out, but' job
 check_equal "and leaves that package and the bootstrap chain alone" "" \
     "$(git status --porcelain && git diff HEAD~ -- packages/core/bad packages/bootstrap)"
+note='Note: check the hashes and the test of core/lib-arm64, then: cairn build --update --platform linux/arm64 core/lib.'
 check_equal "the other fix is on a branch, with its CVEs" \
-    $'core/lib: update to 1.2.4\nFixes CVE-2025-1111\nFixes CVE-2025-2222' \
-    "$(git -C "$work/origin" log --branches='updates/*' --format=%B | grep -E 'update to|CVE')"
+    $'core/lib: update to 1.2.4\nFixes CVE-2025-1111\nFixes CVE-2025-2222\n'"$note" \
+    "$(git -C "$work/origin" log --branches='updates/*' --format=%B | grep -E 'update|CVE')"
 check_equal "patches, the shared archive and all that repackages it have moved too" "" \
     "$(grep -rE '1\.2\.3|-1\.debian' packages/core/lib* packages/pallet)"
 check "the commit says what is left to do for arm64" grep 'test of core/lib-arm64' <(git log -1)
