@@ -102,29 +102,39 @@ class Site(unittest.TestCase):
 
 
 class Release(unittest.TestCase):
-    def test_a_release_ships_the_signed_program_and_can_pull_after_its_snapshot_expired(self) -> None:
+    PROGRAM = f'#!/bin/sh\nexec {CAIRN} "$@"\n'
+    RELEASE = f"make release VERSION=0.2.0 CAIRN={CAIRN}"
+
+    def setUp(self) -> None:
         """user/cairn stands in for the real one: it names a commit, and its program calls the cairn under test."""
-        team, tree = Team(), WORLD / "ada"
+        self.team, tree = Team(), WORLD / "ada"
         source = f"ARG TREE_MIRROR\nADD --checksum=sha256:{'0' * 64} ${{TREE_MIRROR}}/{'0' * 40}.tar /source.tar"
         recipe = f"FROM scratch AS fetch\n{source}\nFROM scratch AS package\nCOPY --from=fetch /source.tar /\n"
         recipe += "LABEL org.opencontainers.image.version=0.1.0\n"
-        program = f'#!/bin/sh\nexec {CAIRN} "$@"\n'
         files = dict.fromkeys(["LICENSE", "README.md", "docs/index"], "") | {
             ".gitignore": "out\n",
             "Cargo.toml": 'version = "0.2.0"\n',
             "packages/user/cairn/Containerfile": recipe + "COPY --chmod=755 cairn /usr/bin/\n",
-            "packages/user/cairn/cairn": program,
+            "packages/user/cairn/cairn": self.PROGRAM,
         }
         for path, text in files.items():
             (tree / path).parent.mkdir(parents=True, exist_ok=True)
             (tree / path).write_text(text)
-        team.turn("ada", f"mkdir tools && cp {CHECKOUT}/tools/release tools && cp {CHECKOUT}/Makefile .")
-        release = f"make release VERSION=0.2.0 CAIRN={CAIRN}"
-        self.assertIn("must sign user/cairn", team.run("ada", release, 2))
+        self.team.turn("ada", f"mkdir tools && cp {CHECKOUT}/tools/release tools && cp {CHECKOUT}/Makefile .")
+        self.assertIn("must sign user/cairn", self.team.run("ada", self.RELEASE, 2))
+
+    def test_a_release_contains_the_latest_scripts_that_the_program_embeds(self) -> None:
+        self.team.run("ada", "mkdir plain && echo fixed >plain/translate && git add plain && git commit -m Fix")
+        commit = self.team.run("ada", "git rev-parse HEAD").strip()
+        self.team.run("ada", self.RELEASE, 2)
+        self.assertIn(commit, (WORLD / "ada/packages/user/cairn/Containerfile").read_text())
+
+    def test_a_release_ships_the_signed_program_and_can_pull_after_its_snapshot_expired(self) -> None:
+        team, tree = self.team, WORLD / "ada"
         team.work()
-        team.run("ada", release)
+        team.run("ada", self.RELEASE)
         team.run("uma", f"tar -xzf {tree}/out/release/cairn-0.2.0.tar.gz")
-        self.assertEqual((WORLD / "uma/bin/cairn").read_text(), program)
+        self.assertEqual((WORLD / "uma/bin/cairn").read_text(), self.PROGRAM)
         shutil.copy(CAIRN, WORLD / "uma/bin/cairn")
         team.run("uma", "bin/cairn verify app")
         team.day = 40
