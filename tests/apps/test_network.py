@@ -52,6 +52,11 @@ class Network(ApplicationTest):
             "passt", self.cairn("build", "--allow-network", "--no-cache", ".", status=1, PATH=self.without_passt())
         )
 
+    def test_a_fast_download_does_not_stall_on_lost_packets(self) -> None:
+        self.with_shell(f"RUN for _ in $(seq 10); do wget -qO data {PUBLIC}:8080/data; done; cat /proc/net/netstat >/n")
+        names, values = (self.files("--allow-network") / "n").read_text().splitlines()[:2]
+        self.assertEqual(dict(zip(names.split(), values.split(), strict=True))["TCPOFOQueue"], "0")
+
     def without_passt(self) -> str:
         self.write("bin/passt", "#!/bin/sh\nexit 127\n").chmod(0o755)
         return f"{self.dir}/bin:{os.environ['PATH']}"

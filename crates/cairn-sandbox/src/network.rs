@@ -17,7 +17,7 @@ use std::process::{Child, Command, Stdio};
 use rustix::event::{PollFd, PollFlags, poll};
 use rustix::fs::{MemfdFlags, Mode, OFlags, memfd_create};
 use rustix::io::Errno;
-use rustix::net::{AddressFamily, RecvFlags, SocketFlags, SocketType, socket_with};
+use rustix::net::{AddressFamily, RecvFlags, SocketFlags, SocketType, socket_with, sockopt};
 
 use crate::{Error, Mount, rights, sys};
 
@@ -28,6 +28,9 @@ const RESOLVER: Ipv4Addr = Ipv4Addr::new(192, 0, 0, 3);
 const MASK: Ipv4Addr = Ipv4Addr::new(255, 255, 255, 248);
 /// With much larger frames, older versions of passt wait for a delayed acknowledgement after each.
 const MTU: u32 = 9000;
+/// passt drops the frames that do not fit into its socket's buffer. A download then stalls for seconds, and
+/// the duplicate acknowledgements can send older versions into an endless loop.
+const SEND_BUFFER: usize = 32 << 20;
 const ETHERNET_HEADER: usize = 14;
 
 /// The files that name resolution needs, to add to the mounts of a request with a network.
@@ -132,6 +135,9 @@ struct Passt {
 impl Passt {
     fn start() -> io::Result<Passt> {
         let (stream, theirs) = UnixStream::pair()?;
+        // Only root may exceed net.core.wmem_max.
+        sockopt::set_socket_send_buffer_size_force(&theirs, SEND_BUFFER)
+            .or_else(|_| sockopt::set_socket_send_buffer_size(&theirs, SEND_BUFFER))?;
         let messages = File::from(memfd_create("passt", MemfdFlags::CLOEXEC)?);
         let mut command = Command::new("/bin/sh");
         command.args(["-c", "exec passt --fd 3 \"$@\" 3<&0 0</dev/null", "sh"]);
