@@ -84,7 +84,7 @@ quick:
 	cargo fmt --all --check
 	cargo test --workspace --locked --quiet --lib --bins
 
-# bin/ and share/, to unpack in /usr/local or any other folder; with the package tree, so that the
+# bin/ and share/, to unpack in /usr/local or any other directory; with the package tree, so that the
 # program works outside a clone.
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
 DIST = out/cairn-$(VERSION)
