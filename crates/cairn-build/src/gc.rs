@@ -33,7 +33,7 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Rep
     engine.progress = Arc::new(Silent);
     let store = engine.store.clone();
     let waiting = || report.note("Waiting until no other cairn uses the store");
-    store.exclude(waiting).map_err(doing("have the store alone"))?;
+    store.exclude(waiting).map_err(doing("lock the store"))?;
     let memory = store.home().join("stat");
     let mut kept = Kept::default();
     report.note("Looking for what the package trees need");

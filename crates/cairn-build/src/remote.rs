@@ -206,7 +206,7 @@ impl Farm {
             fs::read(out.join(worker::RECORD)).map_err(|e| format!("the worker sent no record: {e}"))?;
         let record = BuildRecord::decode(&record).ok_or("the worker sent a record that cannot be read")?;
         if record.definition != order.definition {
-            return Err("the worker built another definition than the one that was sent".to_owned());
+            return Err("the worker built a different definition from the one that was sent".to_owned());
         }
         layout::import(&self.store, out, &record.image).map_err(|e| e.to_string())
     }

@@ -87,7 +87,7 @@ pub enum ReproduceError {
     Store(#[from] store::Error),
     #[error(transparent)]
     Diff(#[from] diff::Error),
-    #[error("{0} is not empty: a second build begins with nothing")]
+    #[error("{0} is not empty: a second build needs an empty directory")]
     NotEmpty(PathBuf),
     #[error("the build {witness} failed: {problem}")]
     Witness { witness: String, problem: String },

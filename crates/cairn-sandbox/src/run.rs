@@ -295,7 +295,7 @@ fn refused(step: &str, source: io::Error) -> Error {
     let limit = is_limit(step, source.raw_os_error().unwrap_or_default());
     let source = match limit {
         // The kernel says "No space left on device", and means no disk.
-        true => io::Error::other("the limit of user namespaces or others is reached (user.max_*_namespaces)"),
+        true => io::Error::other("a limit on namespaces is reached (user.max_*_namespaces)"),
         false => source,
     };
     Error::Isolation { step: step.to_owned(), source }

@@ -38,11 +38,11 @@ pub enum Step {
 
 /// Each step with its words, in the order of the numbers.
 const WORDS: &[(Step, &str)] = &[
-    (Step::Watch, "follow the caller into death"),
+    (Step::Watch, "set the parent-death signal"),
     (Step::Descriptors, "close files of the caller"),
     (Step::Ceiling, "limit the number of processes"),
     (Step::UserMap, "map users into a new user namespace"),
-    (Step::Propagation, "keep mounts from spreading"),
+    (Step::Propagation, "turn off mount propagation"),
     (Step::Loopback, "bring up the loopback interface"),
     (Step::Network, "create a network interface with /dev/net/tun"),
     (Step::HostName, "set the host name"),

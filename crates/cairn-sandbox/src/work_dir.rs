@@ -88,7 +88,7 @@ fn clear(overlay: &Path) {
 /// and then shows files that were removed.
 fn lacks(dir: &Path) -> Result<Option<&'static str>, Errno> {
     if getxattr(dir, crate::OWNER_XATTR, &mut [0u8; 1][..]) == Err(Errno::OPNOTSUPP) {
-        return Ok(Some("this disk keeps no extended attributes, in which builds note owners and deletions"));
+        return Ok(Some("this disk has no extended attributes, in which builds record owners and deletions"));
     }
     let open = openat(CWD, dir, OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC, Mode::empty())?;
     for entry in Dir::new(open)? {

@@ -75,7 +75,7 @@ fn choose(keys: &[Key], wanted: &str) -> Result<Key> {
     match signing.max_by_key(|key| (key.has_secret, key.is_primary(), key.created)) {
         Some(key) if key.is_primary() || key.has_secret => Ok(key.clone()),
         Some(_) => Err(refused
-            .cause("it signs with a subkey whose secret half is not here")
+            .cause("it signs with a subkey whose secret key is not here")
             .hint("its owner must run this command; with a smartcard, run gpg --card-status first")),
         None => Err(refused
             .cause("it has expired, is revoked, or has no key that is meant for signing")

@@ -81,7 +81,7 @@ impl Session<'_> {
         });
         match own {
             true => Err(Failure::failed(format!("{me} proposed {} and cannot review it", subject.name))
-                .cause("who wrote a definition is not counted as its reader")),
+                .cause("a definition's author does not count as its reviewer")),
             false => Ok(()),
         }
     }

@@ -71,7 +71,7 @@ impl<'a> Signer<'a> {
             }
         }
         Err(Failure::failed(format!("no key of {} can sign here", person.id))
-            .cause("its keys are revoked, outside their days, or their secret halves are elsewhere")
+            .cause("its keys are revoked, expired or not yet valid, or their secret keys are not here")
             .hint("gpg --list-secret-keys   or   --ssh-key FILE   or   ssh-add FILE"))
     }
 

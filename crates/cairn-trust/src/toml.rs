@@ -30,7 +30,7 @@ fn newer(text: &str) -> Option<&'static str> {
         let raw = text.get(token.span().start()..token.span().end()).unwrap_or_default();
         match kind {
             Newline | Comment if inline => return Some("a line ends inside { }"),
-            RightCurlyBracket if inline && last == Comma => return Some("a comma stands before }"),
+            RightCurlyBracket if inline && last == Comma => return Some("a comma before }"),
             BasicString | MlBasicString if has_new_escape(raw) => return Some(r"\e or \x in a string"),
             LeftCurlyBracket | LeftSquareBracket => open.push(kind),
             RightCurlyBracket | RightSquareBracket => drop(open.pop()),

@@ -42,8 +42,7 @@ impl Project {
         let found = start.ancestors().find(is_root).map(Path::to_owned);
         found.or_else(installed).ok_or_else(|| {
             let text = format!("not in a cairn tree: no packages/ in {} or above it", start.display());
-            Failure::usage(text)
-                .hint("clone the cairn repository, then cd into it or export CAIRN_TREE=FOLDER")
+            Failure::usage(text).hint("clone the cairn repository, then cd into it or export CAIRN_TREE=DIR")
         })
     }
 

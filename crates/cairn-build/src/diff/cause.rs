@@ -91,7 +91,7 @@ impl fmt::Display for Cause {
             Self::Address => "an address in memory",
             Self::Random => "random",
             Self::Length => "one goes on where the other ends",
-            Self::Unknown => "the cause is not plain",
+            Self::Unknown => "the cause is unclear",
         })
     }
 }

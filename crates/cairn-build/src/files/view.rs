@@ -428,7 +428,7 @@ impl Node {
 fn looping(path: &[u8]) -> io::Error {
     let path = String::from_utf8_lossy(path);
     let path = path.trim_start_matches('/');
-    io::Error::other(format!("/{path}: its symbolic links have no end"))
+    io::Error::other(format!("/{path}: too many levels of symbolic links"))
 }
 
 /// The parts of a path; empty ones and `.` are none.

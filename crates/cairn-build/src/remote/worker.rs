@@ -34,7 +34,7 @@ pub const SOURCES: &str = "sources";
 pub const OUT: &str = "out";
 pub const RECORD: &str = "record";
 /// Servers give damaged files without a word. Whoever reads this must not ask the same server again.
-pub const DAMAGED: &str = "the server gave other files than it got";
+pub const DAMAGED: &str = "the server returned different files";
 
 /// The arguments of `cairn worker`.
 pub struct Job<'a> {
@@ -97,7 +97,7 @@ fn build(args: &Job<'_>, here: &Path, work: &Path) -> Result<()> {
 /// A folder on a disk that builds can be made on. Some servers lay the inputs out in a view that keeps no
 /// attributes; the machine may have another disk, or memory.
 fn place(here: &Path) -> Result<PathBuf> {
-    let mut failure = Failure::failed("this machine cannot build: none of its disks will do");
+    let mut failure = Failure::failed("this machine cannot build: none of its file systems is suitable");
     for folder in [here, Path::new("/var/tmp"), Path::new("/tmp"), Path::new("/dev/shm")] {
         let own = folder.join(format!("cairn-{}", std::process::id()));
         if fs::create_dir_all(&own).is_err() {

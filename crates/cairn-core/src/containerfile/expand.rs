@@ -250,7 +250,7 @@ impl<'a> Lexer<'a> {
         }
         self.raw_escapes = outer;
         match stop {
-            Some('/') => self.problem(0, "the pattern of ${x/p/r} has no end", "a / behind the pattern"),
+            Some('/') => self.problem(0, "the pattern of ${x/p/r} has no end", "a / after the pattern"),
             Some(_) => self.problem(0, "${ without }", UNCLOSED),
             None => Ok(out),
         }
@@ -261,7 +261,7 @@ impl<'a> Lexer<'a> {
         let length = self.text[start + 1..].find('\'');
         let Some(length) = length else {
             self.at = self.text.len();
-            return self.problem(start, "a ' without its partner", "a closing '");
+            return self.problem(start, "an unmatched '", "a closing '");
         };
         self.at = start + length + 2;
         let keep = if self.rules.raw_quotes { start..self.at } else { start + 1..self.at - 1 };
@@ -279,7 +279,7 @@ impl<'a> Lexer<'a> {
         }
         loop {
             match self.peek() {
-                None => return self.problem(start, "a \" without its partner", "a closing \""),
+                None => return self.problem(start, "an unmatched \"", "a closing \""),
                 Some('"') => {
                     self.at += 1;
                     if self.rules.raw_quotes {

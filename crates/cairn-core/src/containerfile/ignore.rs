@@ -196,7 +196,7 @@ fn without_root(line: &str) -> String {
 
 fn compile(pattern: &str) -> Result<Vec<Token>, Refused> {
     if pattern.is_empty() {
-        return Err("nothing stands behind the !");
+        return Err("nothing follows the !");
     }
     let plain = |text: &str| !text.is_empty() && !text.contains(['*', '?', '[', ']', '\\']);
     if let Some(end) = pattern.strip_prefix("**").filter(|end| plain(end) && !end.starts_with('/')) {

@@ -47,9 +47,9 @@ const KNOWN: [&str; 15] = [
 
 /// Instructions of the standard that cairn refuses, and why.
 const REFUSED: [(&str, &str); 3] = [
-    ("HEALTHCHECK", "images of this tree carry no probes; an OCI configuration has no place for them"),
+    ("HEALTHCHECK", "an OCI configuration has no field for health checks"),
     ("MAINTAINER", "it is deprecated; write LABEL org.opencontainers.image.authors=…"),
-    ("ONBUILD", "what a build does must stand in its own file"),
+    ("ONBUILD", "what a build does must be in its own file"),
 ];
 
 /// Reads a whole Containerfile; `path` is only used in errors.
@@ -207,7 +207,7 @@ impl Parser<'_> {
             [_, as_, name] if as_.text.eq_ignore_ascii_case("as") => Some(name),
             _ => {
                 let span = if words.is_empty() { line.name_span } else { line.rest.span() };
-                let message = "FROM takes one image and maybe a name for the stage";
+                let message = "FROM takes one image and an optional stage name";
                 return Err(self.source.error(span, message, "FROM IMAGE or FROM IMAGE AS NAME"));
             }
         };
@@ -287,9 +287,9 @@ impl Parser<'_> {
 /// line that `error` is about or in the one before it: text copied from a web page has them.
 fn not_a_blank(source: Source<'_>, error: &Error) -> Option<Error> {
     let odd = |c: char| match c {
-        '\u{200b}' | '\u{feff}' | '\u{2060}' => Some("a space without width"),
+        '\u{200b}' | '\u{feff}' | '\u{2060}' => Some("a zero-width space"),
         '\u{a0}' | '\u{202f}' => Some("a non-breaking space"),
-        c => (c.is_whitespace() && !c.is_ascii()).then_some("a space of its own width"),
+        c => (c.is_whitespace() && !c.is_ascii()).then_some("a special-width space"),
     };
     let mut start = 0;
     for (number, line) in (1..=error.line).zip(source.text.split_inclusive('\n')) {

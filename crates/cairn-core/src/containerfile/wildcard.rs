@@ -49,7 +49,7 @@ impl Token {
 /// `\d` a digit.
 fn escaped(chars: &mut Peekable<Chars<'_>>) -> Result<char, Refused> {
     match chars.next() {
-        None => Err("nothing stands behind the \\ at its end"),
+        None => Err("nothing follows the \\ at its end"),
         Some(c) if c.is_ascii_alphanumeric() || !c.is_ascii() => {
             Err("engines differ on a \\ before a letter or digit; leave out the \\")
         }

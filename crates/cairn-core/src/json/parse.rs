@@ -39,7 +39,7 @@ impl fmt::Display for Reason {
             Reason::ByteOrderMark => write!(f, "byte order mark"),
             Reason::Expected(what) => write!(f, "expected {what}"),
             Reason::DuplicateKey(key) => write!(f, "the key {key:?} comes twice"),
-            Reason::LoneSurrogate => write!(f, "a surrogate without its partner"),
+            Reason::LoneSurrogate => write!(f, "an unpaired surrogate"),
             Reason::ControlCharacter => write!(f, "a control character inside a string"),
             Reason::NotAnInteger => write!(f, "only 64-bit integers are accepted as numbers"),
             Reason::TooDeep => write!(f, "nested deeper than {MAX_DEPTH}"),

@@ -349,7 +349,7 @@ impl Planner<'_> {
         let is_shortest = path == shortest || shortest != "/" && path == format!("{shortest}/");
         if path.starts_with('/') && !is_shortest {
             let message = format!("{path:?} is not the shortest way to write this directory");
-            let expected = format!("{shortest}: engines put others differently into the image");
+            let expected = format!("{shortest}: engines record other spellings differently");
             return Err(self.recipe.error(word.span(), message, expected));
         }
         let absolute = path::join(state.cwd(), &path);
@@ -376,7 +376,7 @@ impl Planner<'_> {
                 let old =
                     |name: &str| before.get(name).map_or_else(|| state.env.get(name), |old| old.as_deref());
                 if !before.is_empty() && self.expander.word_from(word, &old, state.mirror_rule())? != value {
-                    let message = "an argument that looks at another one of the same line";
+                    let message = "an argument that refers to another on the same line";
                     return Err(self.recipe.error(word.span(), message, "an ARG line for each"));
                 }
                 Ok(value)
@@ -498,7 +498,7 @@ impl Planner<'_> {
         let signal = self.word(state, word)?;
         if !signal::is_signal(&signal) {
             let message = format!("{signal:?} is not a signal");
-            return Err(self.recipe.error(word.span(), message, "a name as SIGTERM, or a number"));
+            return Err(self.recipe.error(word.span(), message, "a name such as SIGTERM, or a number"));
         }
         state.commit(format!("STOPSIGNAL {signal}"), true);
         state.config.stop_signal = Some(signal);

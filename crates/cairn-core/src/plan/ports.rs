@@ -26,7 +26,7 @@ pub(super) fn parse(text: &str) -> Result<Vec<String>, &'static str> {
     if !host.is_empty() {
         let (from, to) = range(host).ok_or(WRONG)?;
         if first != last && to - from != last - first {
-            return Err("as many ports of the host as of the container");
+            return Err("the same number of host and container ports");
         }
     }
     Ok((first..=last).map(|port| format!("{port}/{protocol}")).collect())

@@ -166,7 +166,7 @@ impl<'a> Stages<'a> {
         match found {
             Some(stage) if stage < index => Ok(Origin::Stage(stage)),
             Some(stage) => {
-                let what = if stage == index { "this very stage" } else { "a later stage" };
+                let what = if stage == index { "the current stage" } else { "a later stage" };
                 let message = format!("{:?} is {what}", from.text);
                 Err(recipe.error(from.span(), message, "an earlier stage"))
             }
@@ -192,7 +192,7 @@ fn image(recipe: &Recipe, index: usize, word: &Word, name: &str) -> Result<Image
             recipe.stages[..index].iter().filter_map(|stage| stage.name.as_deref()).collect();
         let near = crate::containerfile::nearest(name, &names);
         let (message, expected) = if recipe.stages[index..].iter().any(|s| s.name.as_deref() == Some(name)) {
-            (format!("stage {name:?} does not stand above this line"), "an earlier stage".to_owned())
+            (format!("stage {name:?} is not defined above this line"), "an earlier stage".to_owned())
         } else if let Some(near) = near {
             (format!("{name:?} is neither a stage nor an image"), format!("did you mean {near}?"))
         } else if name.contains('@') {

@@ -72,7 +72,7 @@ impl Store {
         match self.tree_sum(id).map_err(unreadable)? {
             None => Ok(()),
             Some(sum) if self.sum_tree(id).map_err(unreadable)? == sum => Ok(()),
-            Some(_) => Err("damaged: its files are not those that were put there".to_owned()),
+            Some(_) => Err("damaged: its files have changed".to_owned()),
         }
     }
 }

@@ -32,7 +32,7 @@ pub enum ReadError {
     Type { offset: u64, kind: char },
     #[error("entry at byte {offset}: the record {key:?} is not accepted")]
     Record { offset: u64, key: String },
-    #[error("{path}: other bytes than the canonical header")]
+    #[error("{path}: the header is not canonical")]
     NotCanonical { path: String },
     #[error(transparent)]
     Violation(#[from] Violation),
@@ -222,7 +222,7 @@ impl<R: Read> Reader<R> {
         let is_dir = kind == Kind::Dir;
         if name.last() == Some(&b'/') {
             if !is_dir {
-                return Err(self.problem("a slash after the name of something else than a directory"));
+                return Err(self.problem("a trailing slash on something that is not a directory"));
             }
             name.pop();
         }
@@ -361,7 +361,7 @@ impl<R: Read> Reader<R> {
             let value = &record[equals + 1..];
             self.check_record(key, value)?;
             if records.insert(key.to_owned(), value.to_vec()).is_some() {
-                return Err(self.problem("a record that comes twice"));
+                return Err(self.problem("a duplicate record"));
             }
             data = &data[length..];
         }

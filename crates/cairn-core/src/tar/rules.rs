@@ -14,7 +14,7 @@ pub enum Violation {
     Order { path: String, last: String },
     #[error("{path}: comes twice")]
     Duplicate { path: String },
-    #[error("{path}: lies in something that is not a directory of this layer")]
+    #[error("{path}: its parent is not a directory in this layer")]
     Parent { path: String },
     #[error("{path}: mode {mode:o} has bits beyond 7777")]
     Mode { path: String, mode: u32 },

@@ -155,7 +155,7 @@ fn layers_made_to_hurt_are_refused() {
         ("hard link to itself", vec![link(b'1', "a", "a")], "not an earlier file"),
         ("hard link to directory", vec![dir.clone(), link(b'1', "b", "a")], "not an earlier file"),
         ("symlink to nothing", vec![raw(b'2', "x")], "symbolic link to nothing"),
-        ("file ending in a slash", vec![file("a/", "x")], "a slash after the name"),
+        ("file ending in a slash", vec![file("a/", "x")], "a trailing slash"),
         ("unknown type", vec![raw(b'Z', "x")], "type 'Z'"),
         ("GNU sparse", vec![raw(b'S', "x")], "type 'S'"),
         ("GNU long name", vec![Raw { kind: b'L', ..file("x", "../y") }, file("x", "")], "type 'L'"),
@@ -169,7 +169,7 @@ fn layers_made_to_hurt_are_refused() {
         ),
         ("PAX sparse", vec![pax(&["GNU.sparse.major=1"]), file("x", "")], "GNU.sparse.major"),
         ("unknown record", vec![pax(&["comment=x"]), file("x", "")], "comment"),
-        ("record twice", vec![pax(&["path=a", "path=b"]), file("x", "")], "comes twice"),
+        ("record twice", vec![pax(&["path=a", "path=b"]), file("x", "")], "duplicate record"),
         ("two sets of records", vec![pax(&["uid=1"]), pax(&["gid=1"]), file("x", "")], "two sets"),
         ("records at the end", vec![pax(&["path=a"])], "records without an entry"),
         ("empty record", vec![pax(&["path="]), file("x", "")], "empty record"),
@@ -264,10 +264,10 @@ fn a_canonical_layer_has_one_spelling() {
     let order = [file("b", ""), file("a", "")];
     let after = [raw(b'5', "a/"), file("a-b", ""), file("a/c", "")];
     let cases: [(&[Raw], &str); 7] = [
-        (&[time], "other bytes"),
-        (&[user], "other bytes"),
-        (&[blanks], "other bytes"),
-        (&needless, "other bytes"),
+        (&[time], "header is not canonical"),
+        (&[user], "header is not canonical"),
+        (&[blanks], "header is not canonical"),
+        (&needless, "header is not canonical"),
         (&[typed], "7777"),
         (&order, "out of order"),
         (&after, "out of order"),

@@ -409,10 +409,7 @@ impl Walk<'_> {
     /// Adds all below `dir`, whose path in the context is `prefix` (with a slash).
     fn directory(&mut self, dir: &Path, prefix: &str, depth: usize) -> Result<(), Error> {
         if depth > MAX_DEPTH {
-            return Err(Error::Entry {
-                path: dir.to_owned(),
-                what: "more than 64 directories in each other",
-            });
+            return Err(Error::Entry { path: dir.to_owned(), what: "more than 64 nested directories" });
         }
         let before = self.files.len();
         for entry in fs::read_dir(dir).map_err(at(dir))? {

@@ -226,7 +226,7 @@ fn what_an_older_program_accepted_is_read_anew() {
     older.write(&cache).expect("a cache can be written");
     let tree = Tree::load_with(&dir.0, BTreeMap::new(), &StatCache::read(&cache, later));
     let tree = tree.unwrap_or_else(|error| panic!("{error}"));
-    assert!(tree.broken[&name("core/x")].to_string().contains("text behind a list"));
+    assert!(tree.broken[&name("core/x")].to_string().contains("text after a list"));
 }
 
 #[test]

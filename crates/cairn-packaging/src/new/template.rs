@@ -51,7 +51,7 @@ impl Draft<'_> {
         let mirror = if url.starts_with("${DEBIAN_MIRROR}") { "ARG DEBIAN_MIRROR\n" } else { "" };
         let unknown = match self.looked.licence {
             Some(_) => "",
-            None => "# The licence could not be read off its files: replace NOASSERTION.\n",
+            None => "# The licence could not be detected: replace NOASSERTION.\n",
         };
         let (build, install) = self.steps();
         let strip = if self.looked.in_folder { " --strip-components=1" } else { "" };

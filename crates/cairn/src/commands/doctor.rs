@@ -108,7 +108,7 @@ fn store(global: &Global) -> (Check, Option<TempDir>) {
         Err(failure) => {
             let why = [failure.what].into_iter().chain(failure.causes).collect::<Vec<_>>().join(": ");
             let fix = failure.hints.into_iter().next();
-            (why, None, fix.or_else(|| Some("export CAIRN_HOME=FOLDER, one for each user".to_owned())))
+            (why, None, fix.or_else(|| Some("export CAIRN_HOME=DIR, one for each user".to_owned())))
         }
     };
     (Check { name: "store", found, ok: place.is_some(), fix }, place)

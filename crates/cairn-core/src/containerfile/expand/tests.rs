@@ -117,9 +117,9 @@ fn words_expand_as_buildkit_expands_them() {
 #[test]
 fn what_cannot_be_expanded_says_why() {
     let table = [
-        ("'a", "a ' without its partner"),
-        ("\"a", "a \" without its partner"),
-        ("\"a\\\"", "a \" without its partner"),
+        ("'a", "an unmatched '"),
+        ("\"a", "an unmatched \""),
+        ("\"a\\\"", "an unmatched \""),
         ("${", "${ without }"),
         ("${X", "${ without }"),
         ("${X:", "${ without }"),

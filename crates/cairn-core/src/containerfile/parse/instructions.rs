@@ -41,7 +41,7 @@ fn plain(parser: &Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
         "VOLUME" => Kind::Volume(list(parser, &line, "at least one directory")?),
         "EXPOSE" => {
             let mut ports = parser.counted(split::blanks(&line.rest))?;
-            not_empty(parser, &line, &ports, "at least one port, as EXPOSE 80/tcp")?;
+            not_empty(parser, &line, &ports, "at least one port, such as EXPOSE 80/tcp")?;
             ports.sort_by(|a, b| a.text.cmp(&b.text));
             for port in &ports {
                 parser.check(port, Rules::word(parser.lines.escape))?;
@@ -88,8 +88,9 @@ fn json(parser: &Parser<'_>, line: &Line<'_>) -> Result<Option<Vec<Word>>, Error
         Err(NoJson::MoreBehind(at)) => {
             let span = line.rest.locate_range(at..line.rest.text.len());
             let message =
-                "text behind a list: Docker 26 drops it, later versions run the whole line in a shell";
-            let expected = "the list alone; a comment stands on its own line, a command without [ ]";
+                "text after a list: Docker 26 drops it, later versions run the whole line in a shell";
+            let expected =
+                "the list alone; put a comment on its own line, and write a shell command without [ ]";
             Err(parser.source.error(span, message, expected))
         }
         Err(NoJson::NotAString(at)) => {
@@ -283,7 +284,7 @@ fn transfer(
     };
     for word in words.iter().filter(|word| word.text.contains(['"', '\''])) {
         parser.checked(word.clone()).map_err(|mut error| {
-            if error.message.ends_with("without its partner") {
+            if error.message.starts_with("an unmatched") {
                 error.expected = format!("{} [\"…\", \"…\"] for names with spaces", line.name).into();
             }
             error
@@ -333,7 +334,7 @@ fn part_inline(
     let first = inline.first().or(paths.first()).map(Word::span).unwrap_or_default();
     let error = |message: &str, expected: &str| Err(parser.source.error(first, message, expected));
     if inline.len() != heredocs.len() {
-        return error("a here-document that is not a source", "a name without spaces, as <<EOF");
+        return error("a here-document that is not a source", "a name without spaces, such as <<EOF");
     }
     let mut names = HashSet::new();
     for heredoc in &heredocs {

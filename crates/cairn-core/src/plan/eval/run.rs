@@ -172,7 +172,7 @@ impl Fields {
             }
             "id" => self.id = text.to_owned(),
             "size" if self.is("tmpfs") => {
-                self.size = Some(bytes(text).ok_or(wrong("a number of bytes, as 64m or 1g"))?);
+                self.size = Some(bytes(text).ok_or(wrong("a number of bytes, such as 64m or 1g"))?);
             }
             "size" => return Err(("only a tmpfs has a size".to_owned(), "type=tmpfs before it")),
             "sharing" => {

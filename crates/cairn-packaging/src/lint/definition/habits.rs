@@ -182,7 +182,7 @@ fn legacy(text: &str, pairs: &[Pair], found: &mut Vec<Found>) {
 /// Spellings that work, but not everywhere or not for long.
 fn spelling(source: &str, escape: char, line: &Instruction, found: &mut Vec<Found>) {
     if source.starts_with(|c: char| c.is_ascii_lowercase()) {
-        let message = "an instruction in small letters".to_owned();
+        let message = "a lowercase instruction".to_owned();
         found.push((line.span, "spelling", message, "it in capitals"));
     }
     let heredoc = matches!(&line.kind, Kind::Run(run) if !run.heredocs.is_empty());
@@ -190,6 +190,6 @@ fn spelling(source: &str, escape: char, line: &Instruction, found: &mut Vec<Foun
     let blank = |pair: &[&str]| pair[0].ends_with(escape) && pair[1].trim().is_empty();
     if !heredoc && lines.windows(2).any(blank) {
         let message = "a blank line inside a continued one will be an error in later BuildKits".to_owned();
-        found.push((line.span, "spelling", message, "a line less, or a comment"));
+        found.push((line.span, "spelling", message, "no blank line, or a comment in its place"));
     }
 }

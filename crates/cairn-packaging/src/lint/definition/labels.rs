@@ -19,7 +19,7 @@ impl Linter<'_> {
                     span,
                     rule,
                     format!("the label {label} is empty"),
-                    "ARG VERSION=… in this very stage: one of another stage is not seen here",
+                    "ARG VERSION=… in this stage: another stage's is not visible here",
                 ),
                 None => {
                     self.find(span, rule, format!("no label {label}"), format!("LABEL {label}={example}"))

@@ -29,7 +29,7 @@ impl Linter<'_> {
                 )),
                 Some(at) if at < highest => found.push((
                     stage.span,
-                    format!("stage {name} stands too late"),
+                    format!("stage {name} is out of order"),
                     "the order meta, base, fetch, build, install, package",
                 )),
                 Some(at) => highest = at,

@@ -188,7 +188,7 @@ fn each_bad_habit_is_found() {
             "RUN make",
             "run make \\\n\n  x",
             &[
-                "16 spelling: an instruction in small letters",
+                "16 spelling: a lowercase instruction",
                 "16 spelling: a blank line inside a continued one will be an error in later BuildKits",
             ],
         ),
