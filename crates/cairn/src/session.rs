@@ -289,7 +289,8 @@ fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a P
         .collect())
 }
 
-fn download(
+/// Downloads the sources of these packages that the store lacks.
+pub fn download(
     global: &Global,
     engine: &Engine,
     left: &[&Package],

@@ -66,6 +66,10 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     // Not only what was built: a pulled image is known by all the definitions below it.
     let order = graph::order(&engine.tree, &targets).map_err(doing("order the packages"))?;
     let needed: Vec<Name> = order.into_iter().map(|node| node.name).collect();
+    // The second build is offline, and the store may have a finished image without its sources.
+    let rebuilt = if args.all { &needed } else { &targets };
+    let packages: Vec<_> = rebuilt.iter().filter_map(|name| engine.tree.packages.get(name)).collect();
+    session::download(global, &engine, &packages, args.how.offline, output)?;
     let mut names: Vec<String> = Vec::new();
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
