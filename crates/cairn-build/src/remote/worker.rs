@@ -34,7 +34,7 @@ pub const SOURCES: &str = "sources";
 pub const OUT: &str = "out";
 pub const RECORD: &str = "record";
 /// Servers give damaged files without a word. Whoever reads this must not ask the same server again.
-pub const DAMAGED: &str = "the server returned different files";
+pub const DAMAGED: &str = "the server gave other files than it got";
 
 /// The arguments of `cairn worker`.
 pub struct Job<'a> {

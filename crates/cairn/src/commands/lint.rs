@@ -141,6 +141,6 @@ fn report_dependency(name: &Name, dependency: &str, needed: bool, output: Output
     } else if needed {
         println!("needed      {name}: {dependency}");
     } else {
-        println!("NOT NEEDED  {name}: {dependency}: the image is the same without it");
+        println!("NOT NEEDED  {name}: {dependency}: without it the same image comes out");
     }
 }
