@@ -33,7 +33,7 @@ mapfile -t lines < <(for number in {1..20}; do
 done)
 package core/many 1 "${lines[@]}"
 echo 'Acquire::Retries "0";' >>"$APT_CONFIG"
-check_status "apt's mirror is left alone when it is down" 1 'left alone after: 502' "$cairn" fetch
+check_status "apt's mirror is left alone when it is down" 1 'earlier failure: 502' "$cairn" fetch
 
 new_tree cache
 package core/home 1 'COPY --chown=1000:1000 Containerfile /home/'

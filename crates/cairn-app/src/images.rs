@@ -79,7 +79,7 @@ fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
 pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
     let tag = name.rsplit('/').next().and_then(|last| last.split_once(':')).map_or("latest", |(_, tag)| tag);
     let place = registry(name).unwrap_or_default();
-    Ok(Digest::of(&Repository::at(&place).ok_or("it is in no registry")?.manifest(tag)?))
+    Ok(Digest::of(&Repository::at(&place).ok_or("no registry has it")?.manifest(tag)?))
 }
 
 fn registry(name: &str) -> Option<String> {
@@ -91,7 +91,7 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
     let (store, registry) = (from.store, Repository::at(place));
     let (digest, manifest) = manifest(from, place, pin)?;
     let parts = Parts::of(&Value::parse(&manifest)?)
-        .ok_or("its manifest is not valid, or names over 4 GiB in a layer")?;
+        .ok_or("its manifest is not valid, or lists a layer larger than 4 GiB")?;
     match registry {
         Some(registry) => import(from, pin, &manifest, &parts, registry.blobs(store, &digest)?.path()),
         None if !place.contains("://") => {
@@ -181,8 +181,8 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
         let mut file = open(part)?;
         if part.digest != diff_id {
             let mut compressed = BufReader::new(file);
-            let packing =
-                Packing::of(compressed.fill_buf()?).ok_or("a layer is not what its config names")?;
+            let packing = Packing::of(compressed.fill_buf()?)
+                .ok_or("a layer does not match the digest in its config")?;
             file = checked_copy(store, packing.unpack(compressed), diff_id, Builder::MAX_BYTES)?;
         }
         layers.push(canonical(from, &mut builder, file)?);

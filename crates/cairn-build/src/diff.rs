@@ -37,7 +37,7 @@ const MAX_COMPARED: u64 = 256 << 20;
 pub enum Error {
     #[error("layer {layer}: {source}")]
     Layer { layer: Digest, source: tar::ReadError },
-    #[error("layer {layer} at {path} is damaged: its bytes give {found}")]
+    #[error("layer {layer} at {path} is damaged: its digest is {found}")]
     Damaged { layer: Digest, path: PathBuf, found: Digest },
     #[error("{path}: {source}")]
     Io { path: PathBuf, source: io::Error },

@@ -54,7 +54,7 @@ pub enum DriverError {
     NoImage(ImageRef),
     #[error(transparent)]
     Source(#[from] SourceError),
-    #[error("the engine's image has {have} layers where {want} were asked for")]
+    #[error("the engine's image has {have} layers instead of {want}")]
     Layers { have: usize, want: usize },
     #[error("the engine's archive has no usable manifest.json")]
     Manifest,

@@ -242,7 +242,7 @@ pub enum Cause {
     Command { status: Status, refusal: Option<Refusal>, full_disk: bool },
     #[error("it has not run here")]
     NotRun,
-    #[error("the image would have more than {0} layers, and Docker loads no more")]
+    #[error("the image would have more than {0} layers, which is Docker's limit")]
     Layers(usize),
     #[error(transparent)]
     Sandbox(#[from] cairn_sandbox::Error),

@@ -88,9 +88,7 @@ impl Farm {
         let first = Value::parse(first.as_bytes()).unwrap_or_else(|_| Value::object::<&str>([]));
         if first.get("ready").is_none() {
             let why = first.get("error").and_then(Value::as_str).unwrap_or("cairn-remote does not start");
-            return Err(Failure::failed("packages cannot be built elsewhere")
-                .cause(why)
-                .hint("docs/farm.md"));
+            return Err(Failure::failed("packages cannot be built remotely").cause(why).hint("docs/farm.md"));
         }
         let waiting: Waiting = Arc::default();
         let told = waiting.clone();
@@ -178,7 +176,7 @@ impl Workers for Farm {
             return Ok(None);
         }
         if answer.get("exit").and_then(Value::as_number) != Some(0) {
-            return Err(format!("the build elsewhere failed\n{}", text("text").trim_end()));
+            return Err(format!("the remote build failed\n{}", text("text").trim_end()));
         }
         self.import(order, &to).map(Some)
     }
@@ -188,7 +186,8 @@ impl Farm {
     /// The last answer; remembers on the way what the server calls the job.
     fn wait(&self, id: i64, answers: &Receiver<Value>, key: &Digest) -> std::result::Result<Value, String> {
         loop {
-            let answer = answers.recv().map_err(|_| format!("cairn-remote ended before job {id} did"))?;
+            let answer =
+                answers.recv().map_err(|_| format!("cairn-remote exited before job {id} finished"))?;
             match answer.get("operation").and_then(Value::as_str) {
                 // Without it a later cairn starts the job again, which is only slower.
                 Some(name) => drop(self.store.put_step(key, name.as_bytes())),

@@ -143,7 +143,8 @@ impl Engine {
         let compare = |built: &&Arc<Built>| {
             let name = &built.record.name;
             told(name);
-            let second = images.get(name).ok_or_else(|| failed(format!("it says nothing of {name}")))?;
+            let second =
+                images.get(name).ok_or_else(|| failed(format!("it reported no result for {name}")))?;
             self.compare(built, *second, witness)
         };
         again.iter().map(compare).collect()
@@ -213,7 +214,7 @@ pub fn read_image(blobs: &Path, manifest: &Digest) -> Result<Image, String> {
         let bytes = std::fs::read(&path).map_err(|error| format!("{}: {error}", path.display()))?;
         match Digest::of(&bytes) == *digest {
             true => Ok(bytes),
-            false => Err(format!("{}: not what its name says", path.display())),
+            false => Err(format!("{}: the content does not match the digest", path.display())),
         }
     };
     let manifest = document(manifest)?;

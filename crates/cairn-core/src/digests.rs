@@ -95,7 +95,7 @@ impl Digests {
             };
             let image = text::hash(image).ok_or((number, "the first field is not a SHA-256"))?;
             let name: Result<Name, _> = format!("{group}/{base}").parse();
-            let name = name.map_err(|_| (number, "the second field cannot name a package"))?;
+            let name = name.map_err(|_| (number, "the second field is not a valid package name"))?;
             match last.as_str().cmp(base) {
                 Ordering::Less => base.clone_into(&mut last),
                 Ordering::Equal => return Err((number, "a second line for the same package")),

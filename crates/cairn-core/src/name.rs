@@ -96,7 +96,7 @@ impl FromStr for Name {
         let bad = |reason| BadName { text: text.to_owned(), reason };
         let (group, base) = text.split_once('/').ok_or_else(|| bad("expected GROUP/NAME"))?;
         if !is_group(group) {
-            return Err(bad("a group is lower-case letters and digits, a letter first"));
+            return Err(bad("a group is lower-case letters and digits, starting with a letter"));
         }
         if !is_base(base) {
             return Err(bad("a name is lower-case letters and digits with . _ or - between them"));

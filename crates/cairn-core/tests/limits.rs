@@ -48,7 +48,7 @@ fn what_would_fill_the_memory_is_refused_with_its_line() {
         (
             "a long line",
             format!("LABEL a={long}{long}\n"),
-            "a line of 120008 bytes; Docker reads no more than 65,535",
+            "a line of 120008 bytes; Docker's limit is 65,535",
         ),
     ];
     for (title, text, wanted) in table {

@@ -192,7 +192,7 @@ proptest! {
         match (checked, expanded) {
             (Err(problem), Ok(value)) => prop_assert!(false, "{text:?} gives {value:?} but {problem:?}"),
             (Ok(()), Err(problem)) => {
-                let of_value = ["means nothing", "a $ in", "an empty"].iter().any(|why| problem.message.contains(why));
+                let of_value = ["not valid in a pattern", "a $ in", "an empty"].iter().any(|why| problem.message.contains(why));
                 prop_assert!(of_value, "{text:?}: {problem:?}");
             }
             (_, Err(problem)) => prop_assert!(text.get(problem.range.clone()).is_some(), "{problem:?}"),

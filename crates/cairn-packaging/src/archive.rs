@@ -49,7 +49,7 @@ pub enum Error {
         limits: Limits,
     },
     /// No archive at all.
-    #[error("neither tar nor packed with gzip, bzip2, xz, lzip or zstd")]
+    #[error("neither tar nor compressed with gzip, bzip2, xz, lzip or zstd")]
     Unknown,
 }
 

@@ -101,7 +101,7 @@ impl Repository {
     }
 
     fn refused(&self, to: &str, said: &str) -> Failure {
-        let why = said.lines().last().unwrap_or("it does not say why");
+        let why = said.lines().last().unwrap_or("it gave no reason");
         let failure = Failure::failed(format!("cannot push {to}")).cause(why);
         let host = self.place.split('/').next().unwrap_or_default();
         let refused = ["unauthorized", "denied", "authentication"].iter().any(|word| why.contains(word));

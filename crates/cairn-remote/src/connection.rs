@@ -74,7 +74,7 @@ impl Connection {
             self.batch_limit = limit;
         }
         let executes = said.execution_capabilities.is_some_and(|execution| execution.exec_enabled);
-        if executes { Ok(()) } else { Err(format!("{address} stores files, but runs nothing")) }
+        if executes { Ok(()) } else { Err(format!("{address} is a cache without remote execution")) }
     }
 
     pub fn storage(

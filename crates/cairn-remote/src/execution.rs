@@ -116,7 +116,7 @@ pub async fn run(
             // A command that fails says why, unless somebody ends it or its machine.
             Ok(text) if result.exit_code != 0 && text.trim().is_empty() => {
                 let what =
-                    format!("the command was ended from outside, with exit status {}", result.exit_code);
+                    format!("the command was killed, with exit status {}", result.exit_code);
                 last = Failure { what, damaged: false };
                 again = true;
             }
@@ -124,7 +124,7 @@ pub async fn run(
             Err(Lost::Status(status)) if status.code() != Code::NotFound => return Err(status.into()),
             Err(lost) => {
                 let what = match lost {
-                    Lost::Damaged(hash) => format!("the server's storage has other bytes under {hash}"),
+                    Lost::Damaged(hash) => format!("the server's storage has the wrong content for {hash}"),
                     Lost::Status(status) => format!("the server lost a result: {}", status.message()),
                 };
                 last = Failure { what, damaged: true };
@@ -192,7 +192,7 @@ async fn execute(
         match ended {
             Ok(Some(response)) => return Ok(response),
             // The stream ended early: ask for the rest.
-            Ok(None) => patience.bear(Status::unavailable("the server ended the answer")).await?,
+            Ok(None) => patience.bear(Status::unavailable("the server closed the response early")).await?,
             // It forgot that execution: begin anew.
             Err(status)
                 if name.is_some() && matches!(status.code(), Code::NotFound | Code::InvalidArgument) =>

@@ -35,7 +35,7 @@ pub enum Error {
     },
     /// An ordinary user's store was made under another group, whose files the kernel does not
     /// let a sandbox own.
-    #[error("{path} belongs to the group {name}, and this process works as group {ours}", path = .path.display())]
+    #[error("{path} belongs to the group {name}, and this process runs as group {ours}", path = .path.display())]
     Group {
         /// A folder of the store.
         path: PathBuf,
@@ -78,7 +78,7 @@ pub enum Error {
         source: io::Error,
     },
     /// The sandbox ended without saying how the command ended.
-    #[error("the sandbox's first process died ({0}), perhaps for want of memory")]
+    #[error("the sandbox's first process died ({0}), perhaps because memory ran out")]
     Died(String),
 }
 

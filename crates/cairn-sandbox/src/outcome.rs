@@ -82,9 +82,9 @@ impl fmt::Display for Refusal {
                 write!(f, "it tried to reach {to}, and RUN has no network: fetch with ADD --checksum")
             }
             Refusal::DeviceNode => {
-                write!(f, "it tried to make a device node, which no image may hold")
+                write!(f, "it tried to make a device node, which images may not contain")
             }
-            Refusal::SystemCall(name) => write!(f, "it called {name}, which RUN may not"),
+            Refusal::SystemCall(name) => write!(f, "it called {name}, which RUN may not use"),
             Refusal::LeftProcesses(names) => write!(
                 f,
                 "it left processes running: {}; wait for them or stop them before the RUN ends",

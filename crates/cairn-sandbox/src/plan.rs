@@ -252,7 +252,7 @@ fn check(request: &Request) -> Result<(), Error> {
 }
 
 fn c_string(field: &'static str, bytes: &[u8]) -> Result<CString, Error> {
-    CString::new(bytes).map_err(|_| Error::Request { field, problem: "a zero byte in it".to_owned() })
+    CString::new(bytes).map_err(|_| Error::Request { field, problem: "contains a NUL byte".to_owned() })
 }
 
 fn host_path(field: &'static str, path: &Path) -> Result<CString, Error> {

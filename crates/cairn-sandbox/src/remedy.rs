@@ -12,7 +12,7 @@ use crate::step::Step;
 /// The first Linux with `mount_setattr`.
 const OLDEST: (u32, u32) = (5, 12);
 
-const ANOTHER_DISK: &str = "set CAIRN_HOME to a folder on ext4, xfs, btrfs or a tmpfs of Linux 6.6 \
+const ANOTHER_DISK: &str = "set CAIRN_HOME to a directory on ext4, xfs, btrfs or a tmpfs of Linux 6.6 \
                             (in a container: on a volume)";
 
 /// What helps against `error`, if that is known.
@@ -87,7 +87,7 @@ fn refused(proc: bool, trace: bool, namespaces: bool) -> String {
     let mounts = fs::read_to_string("/proc/self/mountinfo").unwrap_or_default();
     let points = || mounts.lines().filter_map(|line| line.split(' ').nth(4));
     if trace && setting_is("/proc/sys/kernel/yama/ptrace_scope", "3") {
-        return "set kernel.yama.ptrace_scope to 2 or less in /etc/sysctl.d, and reboot: 3 cannot be taken back"
+        return "set kernel.yama.ptrace_scope to 2 or less in /etc/sysctl.d, and reboot: 3 cannot be lowered at run time"
             .into();
     }
     if proc && points().any(|point| point.starts_with("/proc/")) {

@@ -145,7 +145,7 @@ fn listen(
     let mut reports = Reports::new();
     let deadline = request.limits.seconds.map(|seconds| Instant::now() + Duration::from_secs(seconds));
     loop {
-        if !wait(socket, deadline, log).map_err(|errno| isolation("listen to the sandbox", errno))? {
+        if !wait(socket, deadline, log).map_err(|errno| isolation("read from the sandbox", errno))? {
             heard.fatal = request.limits.seconds.map(Refusal::Timeout);
             let _ = pidfd_send_signal(init, Signal::KILL);
             return Ok(heard);
@@ -155,7 +155,7 @@ fn listen(
             Ok(None) => return Ok(heard),
             Err(errno) => {
                 let _ = pidfd_send_signal(init, Signal::KILL);
-                return Err(isolation("listen to the sandbox", errno));
+                return Err(isolation("read from the sandbox", errno));
             }
         }
     }

@@ -66,7 +66,7 @@ impl<'a> Answers<'a> {
     ///
     /// # Errors
     ///
-    /// If the kernel does not let init look into the command's processes: without that, what
+    /// If the kernel does not let init inspect the command's processes: without that, what
     /// they see would depend on the host.
     pub fn serve(&mut self, listener: BorrowedFd<'_>) -> Result<(), Errno> {
         let Ok(notice) = sys::take_notice(listener) else { return Ok(()) };

@@ -63,7 +63,7 @@ const WORDS: &[(Step, &str)] = &[
     (Step::Identity, "take the command's user and capabilities"),
     (Step::Limits, "set resource limits"),
     (Step::Filter, "install the system call filter"),
-    (Step::Trace, "look into the command's process"),
+    (Step::Trace, "inspect the command's process"),
     (Step::First, "start the first program"),
     (Step::Exec, "execute"),
 ];

@@ -94,7 +94,7 @@ fn lacks(dir: &Path) -> Result<Option<&'static str>, Errno> {
     for entry in Dir::new(open)? {
         if entry?.file_type() == FileType::Unknown {
             return Ok(Some(
-                "this disk does not keep the file type beside a name (XFS with ftype=0, ext4 without \
+                "this file system does not store file types in directory entries (XFS with ftype=0, ext4 without \
                  filetype), so that deleted files would come back",
             ));
         }

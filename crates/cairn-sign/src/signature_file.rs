@@ -24,7 +24,7 @@ pub fn write(
         Ok(signed) if signed.statement == *statement => {
             write_whole(&evidence.path(folder).join(name), &bytes)
         }
-        Ok(_) => Err(useless().cause("it is over something else")),
+        Ok(_) => Err(useless().cause("it signs different content")),
         Err(error) => Err(useless().because(&error)),
     }
 }

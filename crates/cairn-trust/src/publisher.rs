@@ -98,7 +98,7 @@ impl Publisher {
         let evidence = Evidence::Bundle(bundle.clone());
         let refused = |error: FolderError| match error {
             FolderError::RootReplaced(_) => self.refusal(error).hint(format!(
-                "only if the team confirms that it has started anew: rm -r {}",
+                "only if the team confirms that it has started over: rm -r {}",
                 self.directory.display()
             )),
             _ => self.refusal(error),

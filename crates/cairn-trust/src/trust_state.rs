@@ -87,7 +87,7 @@ impl StateFile {
         }
         match self.former.as_ref().map(fs::remove_file) {
             Some(Err(e)) if e.kind() != std::io::ErrorKind::NotFound => {
-                Err(doing("remove the former trust.json")(e))
+                Err(doing("remove the old trust.json")(e))
             }
             _ => Ok(()),
         }
@@ -145,7 +145,7 @@ fn read(path: &Path) -> Result<TrustState> {
     let damaged = || {
         Failure::failed(format!("{} is damaged", path.display()))
             .cause("it holds the newest root and snapshot seen here")
-            .hint("compare `cairn policy show` with another machine, then delete the file to start anew")
+            .hint("compare `cairn policy show` with another machine, then delete the file to start over")
     };
     let value = Value::parse(&bytes).map_err(|_| damaged())?;
     let pair = |name: &str, number: &str| -> Result<Option<(i64, Digest)>> {

@@ -46,7 +46,7 @@ pub fn is_needed() -> bool {
 /// Compiles the whole program and becomes it. Returns only if that fails.
 pub fn go_on(output: Output) -> Failure {
     let Some(checkout) = checkout() else {
-        return Failure::failed("this command needs the whole of cairn, and its source code is gone")
+        return Failure::failed("this command needs the full build of cairn, and its source code is gone")
             .hint("run `make tool` in a clone of cairn, and use target/release/cairn from there");
     };
     let program = match compile(&checkout, output) {
@@ -99,5 +99,9 @@ fn compile(checkout: &Path, output: Output) -> Result<PathBuf, Failure> {
     let program =
         |line: &str| Some(PathBuf::from(Value::parse(line.as_bytes()).ok()?.get("executable")?.as_str()?));
     let lines = String::from_utf8_lossy(&made.stdout);
-    lines.lines().filter_map(program).next_back().ok_or_else(|| failed().cause("cargo names no program"))
+    lines
+        .lines()
+        .filter_map(program)
+        .next_back()
+        .ok_or_else(|| failed().cause("cargo reported no executable"))
 }

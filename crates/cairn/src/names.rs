@@ -43,7 +43,7 @@ pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Res
         [] | [_] => Ok(same.pop().cloned()),
         _ => {
             let names: Vec<&str> = same.into_iter().map(Name::as_str).collect();
-            Err(Failure::usage(format!("{text} can be {}", names.join(" or "))).hint("give the whole name"))
+            Err(Failure::usage(format!("{text} can be {}", names.join(" or "))).hint("give the full name"))
         }
     }
 }

@@ -63,7 +63,8 @@ impl StoreSources {
         let hint = if first.offline {
             format!("cairn fetch {}", names.join(" "))
         } else {
-            "name another place in mirrors.tsv, or a directory that has the file in CAIRN_SOURCES".to_owned()
+            "add another location to mirrors.tsv, or a directory that has the file in CAIRN_SOURCES"
+                .to_owned()
         };
         let what = match names[..] {
             [name] => format!("{name}: a source is missing"),

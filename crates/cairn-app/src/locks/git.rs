@@ -69,7 +69,7 @@ fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attem
             repository.git(&["show", "--no-textconv"].into_iter().chain(objects).collect::<Vec<_>>())?;
         let mut rest = &contents[..];
         for (path, mode, _, size) in batch {
-            let data = rest.split_off(..*size).ok_or("git sent too little")?.to_vec();
+            let data = rest.split_off(..*size).ok_or("git's output is truncated")?.to_vec();
             let kind = if *mode == "120000" {
                 Kind::Symlink { target: data.clone() }
             } else {

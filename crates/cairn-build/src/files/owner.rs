@@ -120,8 +120,8 @@ pub fn write_attribute(disk: &Path, meta: &Metadata, owner: Owner) -> io::Result
     match write() {
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => with_mode(disk, meta, 0o700, write),
         Err(error) if error.raw_os_error() == Some(Errno::NOTSUP.raw_os_error()) => Err(io::Error::other(
-            "the disk of the store keeps no extended attributes, in which an ordinary user's build notes \
-             owners: set CAIRN_HOME to a folder on ext4, xfs, btrfs or a tmpfs of Linux 6.6",
+            "the store's file system has no extended attributes, which builds without root need for file \
+             owners: set CAIRN_HOME to a directory on ext4, xfs, btrfs or a tmpfs of Linux 6.6",
         )),
         result => result,
     }

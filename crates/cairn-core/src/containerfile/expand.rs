@@ -464,7 +464,7 @@ impl<'a> Lexer<'a> {
     /// Reads a pattern that will be compared with `value`.
     fn pattern(&self, start: usize, text: &str, value: &str) -> Result<Pattern, Problem> {
         let pattern = Pattern::parse(text).or_else(|escape| {
-            let message = format!("{escape:?} means nothing in a pattern");
+            let message = format!("{escape:?} is not valid in a pattern");
             self.problem(start, message, "a \\ only in front of * ? \\ / and }")
         })?;
         self.spend(start, pattern.cost(value.len()))?;

@@ -83,7 +83,7 @@ impl<'a> Flags<'a> {
                 names.sort_unstable();
                 let names: Vec<String> = names.iter().map(|name| format!("--{name}")).collect();
                 let expected = match names.as_slice() {
-                    [] => format!("no flags behind {instruction}"),
+                    [] => format!("no flags after {instruction}"),
                     names => format!("one of {}", names.join(" ")),
                 };
                 let message = format!("{instruction} has no flag --{name}");

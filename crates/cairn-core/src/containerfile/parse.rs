@@ -78,8 +78,8 @@ fn recipe(source: Source<'_>, is_application: bool) -> Result<Recipe, Error> {
     let mut start = 0;
     for line in text.split('\n') {
         if line.len() > MAX_LINE {
-            let message = format!("a line of {} bytes; Docker reads no more than 65,535", line.len());
-            let expected = "several lines, each but the last with a \\ at its end";
+            let message = format!("a line of {} bytes; Docker's limit is 65,535", line.len());
+            let expected = "several lines, continued with \\";
             return Err(source.error(Span { start, end: start }, message, expected));
         }
         start += line.len() as u32 + 1;
@@ -226,7 +226,7 @@ impl Parser<'_> {
                 .bytes()
                 .all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || matches!(c, b'-' | b'_' | b'.'));
         if !right {
-            let message = format!("{:?} cannot name a stage", word.text);
+            let message = format!("{:?} is not a valid stage name", word.text);
             return error(message, "a letter, then letters, digits and - _ .");
         }
         if matches!(name.as_str(), "scratch" | "context") {

@@ -91,7 +91,7 @@ pub fn check(path: &str) -> Result<(), Refused> {
         before &= !has_wildcards(part);
         if before && part.contains('\\') {
             // BuildKit removes it in one place and looks for it in another.
-            return Err("Docker finds nothing by a name with a \\ in it; a ? stands for any character");
+            return Err("Docker cannot match a name that contains \\; use ? to match any character");
         }
         let mut chars = part.chars().peekable();
         while let Some(c) = chars.next().filter(|_| is_wild) {

@@ -30,7 +30,7 @@ pub enum Error {
     WrongLayer { index: usize, layer: Digest, diff_id: Digest },
     #[error("the manifest has {layers} layers and the config {diff_ids}")]
     LayerCount { layers: usize, diff_ids: usize },
-    #[error("the history makes {history} layers, but there are {layers}")]
+    #[error("the history lists {history} layers, but there are {layers}")]
     HistoryCount { history: usize, layers: usize },
 }
 

@@ -116,7 +116,7 @@ fn configs_that_mean_two_things_are_refused() {
         ("\"diff_ids\":[", "\"diff_ids\":[\"sha256:0\",", "not a digest"),
         (&format!("\"{id}\","), "", "2 layers and the config 1"),
         (&format!("\"{id}\","), &format!("\"{id}\",\"{id}\","), "2 layers and the config 3"),
-        (",\"empty_layer\":true", "", "history makes 3 layers"),
+        (",\"empty_layer\":true", "", "history lists 3 layers"),
         ("\\u003cb\\u003e", "\\ud800", "surrogate"),
     ];
     for (from, to, expected) in cases {

@@ -48,7 +48,7 @@ impl Id {
 impl Mode {
     /// Octal, or clauses like `u=rwX,go=rX`. The error says what would be right.
     pub(super) fn parse(text: &str) -> Result<Self, &'static str> {
-        const WRONG: &str = "an octal number up to 7777, or clauses as u=rwX,go=rX";
+        const WRONG: &str = "an octal number up to 7777, or clauses such as u=rwX,go=rX";
         if text.bytes().all(|c| c.is_ascii_digit()) {
             return match u32::from_str_radix(text, 8) {
                 Ok(mode) if mode <= 0o7777 => Ok(Self::Octal(mode)),

@@ -161,7 +161,11 @@ impl<'a> Expander<'a> {
         self.note(word, unset);
         if leaked.get() {
             let message = format!("${DEBIAN_MIRROR} would bring the name of a mirror into the build");
-            return Err(self.recipe.error(word.span(), message, "it only in the source of an ADD"));
+            return Err(self.recipe.error(
+                word.span(),
+                message,
+                "this variable only in the source of an ADD",
+            ));
         }
         Ok(expanded)
     }

@@ -430,7 +430,7 @@ impl Planner<'_> {
         let mut shown = "ENV".to_owned();
         for ((name, value), pair) in self.pairs(state, pairs)?.into_iter().zip(pairs) {
             if name.contains('=') {
-                let message = "the name of a variable holds =";
+                let message = "the name of a variable contains =";
                 return Err(self.recipe.error(pair.key.span(), message, "NAME=VALUE"));
             }
             let entry = format!("{name}={value}");

@@ -7,7 +7,7 @@ use std::net::IpAddr;
 /// The form `[ip:]host:container` of the command line is accepted, and only the
 /// container's ports count, as in BuildKit. The error says what would be right.
 pub(super) fn parse(text: &str) -> Result<Vec<String>, &'static str> {
-    const WRONG: &str = "a port or range of ports, with /tcp, /udp or /sctp, as 8000-8010/udp";
+    const WRONG: &str = "a port or range of ports, with /tcp, /udp or /sctp, such as 8000-8010/udp";
     let mut parts = text.rsplitn(3, ':');
     let container = parts.next().unwrap_or_default();
     let host = parts.next().unwrap_or_default();

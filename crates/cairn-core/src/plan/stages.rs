@@ -26,7 +26,7 @@ pub fn parse_image(text: &str) -> Result<ImageRef, String> {
         let digest = Digest::from_str(digest)
             .map_err(|_| "a digest of the form sha256:… with 64 hexadecimal digits".to_owned())?;
         if !is_reference(name) {
-            return Err("the name of an image in front of @".to_owned());
+            return Err("an image name before the @".to_owned());
         }
         return Ok(ImageRef::Digest { name: name.to_owned(), digest });
     }
@@ -140,7 +140,7 @@ impl<'a> Stages<'a> {
         let name = expander.word(&stage.base, globals, Mirror::Forbidden)?;
         if name.is_empty() {
             let message = format!("{} is empty here", stage.base.text);
-            let expected = "an image; FROM sees only ARGs in front of the first FROM";
+            let expected = "an image; FROM sees only ARGs before the first FROM";
             return Err(recipe.error(stage.base.span(), message, expected));
         }
         if name == "scratch" {

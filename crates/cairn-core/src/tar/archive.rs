@@ -55,7 +55,7 @@ impl Sparse {
         let known =
             map.is_some() || (number("GNU.sparse.major"), number("GNU.sparse.minor")) == (Some(1), Some(0));
         let Some(size) = size.filter(|_| known) else {
-            return Some(Err("a sparse file of a kind that is not known"));
+            return Some(Err("a sparse file in an unknown format"));
         };
         let mut sparse = Self { size, ..Self::default() };
         if let Some(map) = map {
@@ -63,7 +63,7 @@ impl Sparse {
             let numbers = numbers.unwrap_or_default();
             sparse.runs = numbers.chunks_exact(2).map(|pair| (pair[0], pair[1])).collect();
             if numbers.is_empty() || !numbers.len().is_multiple_of(2) {
-                return Some(Err("a sparse file whose runs cannot be read"));
+                return Some(Err("a sparse file whose map cannot be read"));
             }
         }
         Some(Ok(sparse))
@@ -76,7 +76,7 @@ impl Sparse {
 
     /// Takes the runs from the beginning of the data.
     pub fn read_runs(&mut self, mut block: impl FnMut() -> io::Result<[u8; 512]>) -> io::Result<()> {
-        let bad = || io::Error::new(io::ErrorKind::InvalidData, "a sparse file whose runs cannot be read");
+        let bad = || io::Error::new(io::ErrorKind::InvalidData, "a sparse file whose map cannot be read");
         let mut text: Vec<u8> = Vec::new();
         let mut numbers: Vec<u64> = Vec::new();
         while numbers.first().is_none_or(|count| (numbers.len() as u64) < count.saturating_mul(2) + 1) {

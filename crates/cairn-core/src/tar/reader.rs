@@ -26,7 +26,7 @@ pub enum Accept {
 pub enum ReadError {
     #[error("entry at byte {offset}: {problem}")]
     Header { offset: u64, problem: &'static str },
-    #[error("entry at byte {offset}: {field} {value:?} is not a number that fits")]
+    #[error("entry at byte {offset}: {field} {value:?} is not a number in the valid range")]
     Number { offset: u64, field: &'static str, value: String },
     #[error("entry at byte {offset}: entries of type {kind:?} are not accepted")]
     Type { offset: u64, kind: char },
@@ -38,7 +38,7 @@ pub enum ReadError {
     Violation(#[from] Violation),
     #[error("the layer ends at byte {offset}, inside an entry or before its end marker")]
     Truncated { offset: u64 },
-    #[error("the layer goes on after its end marker")]
+    #[error("the layer has data after its end marker")]
     TrailingBytes,
     #[error("cannot read the layer: {0}")]
     Read(#[from] io::Error),
@@ -412,7 +412,7 @@ impl<R: Read> Reader<R> {
                 })?;
         }
         let data = size.checked_sub(self.offset - before).filter(|data| sparse.fits(*data));
-        self.left = data.ok_or_else(|| self.problem("a sparse file whose runs do not fit its data"))?;
+        self.left = data.ok_or_else(|| self.problem("a sparse file whose map does not match its data"))?;
         self.padding = header::padding(self.left);
         *kind = Kind::File { size: sparse.size };
         self.sparse = Some(sparse);

@@ -175,8 +175,8 @@ fn layers_made_to_hurt_are_refused() {
         ("empty record", vec![pax(&["path="]), file("x", "")], "empty record"),
         ("size 0 hides data", vec![pax(&["size=0"]), file("x", "hidden")], "contradicts"),
         ("size contradicts field", vec![pax(&["size=1024"]), file("x", "abc")], "contradicts"),
-        ("negative size", vec![pax(&["size=-1"]), file("x", "")], "not a number that fits"),
-        ("size with plus", vec![pax(&["size=+1"]), file("x", "")], "not a number that fits"),
+        ("negative size", vec![pax(&["size=-1"]), file("x", "")], "not a number in the valid range"),
+        ("size with plus", vec![pax(&["size=+1"]), file("x", "")], "not a number in the valid range"),
         ("huge size", vec![pax(&["size=9223372036854775808"]), file("x", "")], "not a number"),
         ("huge user id", vec![pax(&["uid=4294967295"]), file("x", "")], "not a user or group id"),
         ("size on a link", vec![Raw { size: 512, ..link(b'2', "x", "y") }], "not a file"),
@@ -230,8 +230,8 @@ fn a_layer_that_ends_too_early_or_too_late_is_refused() {
         assert!(got.contains("ends at byte") || got.contains("end of file"), "{length}: {got}");
     }
     let cases: [(Vec<u8>, &str); 3] = [
-        ([whole.as_slice(), b"x"].concat(), "goes on"),
-        ([whole.as_slice(), &archive(&[file("b", "")])].concat(), "goes on"),
+        ([whole.as_slice(), b"x"].concat(), "data after"),
+        ([whole.as_slice(), &archive(&[file("b", "")])].concat(), "data after"),
         ([&whole[..whole.len() - 512], &file("b", "").bytes(), &[0; 1024]].concat(), "single block"),
     ];
     for (bytes, expected) in cases {
@@ -247,7 +247,7 @@ fn a_layer_that_ends_too_early_or_too_late_is_refused() {
     }
     assert!(refusal(&whole[..whole.len() - 1025], Accept::Archive).contains("ends at byte"));
     let padded = [whole.as_slice(), &[0; 8192]].concat();
-    assert!(refusal(&padded, Accept::Canonical).contains("goes on"));
+    assert!(refusal(&padded, Accept::Canonical).contains("data after"));
     assert_eq!(read(&padded, Accept::Layer).expect("tar pads to 10240").len(), 2);
     let mut dirty = whole.clone();
     dirty[512 + 512 + 4] = 1;

@@ -277,7 +277,7 @@ type Loaded = (Package, Option<Result<Package, Error>>);
 
 fn load_package(name: &Name, dir: &Path, args: &Arguments, cache: &StatCache) -> Result<Loaded, Error> {
     if name.is_test() {
-        return Err(Error::Entry { path: dir.to_owned(), what: "the group is that of the tests" });
+        return Err(Error::Entry { path: dir.to_owned(), what: "this group is reserved for tests" });
     }
     let found = containerfile(&dir.join(RECIPE), args, cache)?;
     let Some((recipe, needs, containerfile)) = found else {

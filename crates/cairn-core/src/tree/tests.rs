@@ -260,5 +260,5 @@ fn a_test_is_a_package_of_its_own_and_no_part_of_the_one_it_tries() {
     assert_eq!(tree.broken.keys().collect::<Vec<_>>(), [&name("core/y").test()]);
     dir.put("tests/z/Containerfile", "FROM scratch\n");
     let broken = &dir.load().broken[&name("tests/z")];
-    assert!(broken.to_string().contains("that of the tests"), "{broken}");
+    assert!(broken.to_string().contains("reserved for tests"), "{broken}");
 }

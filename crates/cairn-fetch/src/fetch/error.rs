@@ -27,7 +27,7 @@ pub enum AttemptError {
     #[error("{}, and asks to try again in {} seconds", status(*.0), .1.as_secs())]
     Busy(u16, Duration),
     /// The host has refused or failed too often in this run.
-    #[error("this host is left alone after: {0}")]
+    #[error("this host is skipped after an earlier failure: {0}")]
     LeftAlone(String),
     /// No connection, or no further byte, for so long.
     #[error("no answer for {} seconds", .0.as_secs())]
@@ -46,13 +46,13 @@ pub enum AttemptError {
     /// The server's certificate is from an authority that this machine does not know.
     #[error(
         "its certificate is from an authority that this machine does not trust \
-         (a company's own belongs in the system's list, or SSL_CERT_FILE names it)"
+         (add a private CA to the system's certificates, or set SSL_CERT_FILE)"
     )]
     UnknownAuthority,
     /// A definition leads to this machine or a private network.
     #[error(
-        "{0} is on this machine or a private network, where a definition may not lead \
-         (a place that you trust belongs in mirrors.tsv or CAIRN_SOURCES)"
+        "{0} is on this machine or a private network, which a definition may not access \
+         (add a location that you trust to mirrors.tsv or CAIRN_SOURCES)"
     )]
     Inward(String),
     /// This program was compiled without the feature `https`.
@@ -62,7 +62,7 @@ pub enum AttemptError {
     #[error("{0} is set, but not to the address of a proxy (http://HOST:PORT, socks5://HOST:PORT)")]
     Proxy(String),
     /// `DEBIAN_MIRROR` or its like is not a base URL.
-    #[error("{0} is `{1}`: expected http://HOST/FOLDER, or file:/FOLDER")]
+    #[error("{0} is `{1}`: expected http://HOST/PATH, or file:/PATH")]
     Mirror(&'static str, String),
     /// More bytes than any source may have ([`super::http::MAX_BYTES`]).
     #[error("more than {0} bytes: refused")]

@@ -372,7 +372,7 @@ fn a_host_that_keeps_refusing_is_left_alone() {
         let server = serve(move |_, _, s| status(s, answer));
         let fetcher = impatient();
         let errors: Vec<_> = (0..10).map(|_| fetch(&server.url, &fetcher).0.expect_err("refused")).collect();
-        assert!(errors[9].to_string().contains("left alone"), "{}", errors[9]);
+        assert!(errors[9].to_string().contains("is skipped"), "{}", errors[9]);
         assert_eq!(server.lines.lock().expect("no panic").len(), most, "{answer}");
     }
 }

@@ -31,7 +31,7 @@ impl History {
         let found = self.git(&["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]);
         match found.filter(|output| output.status.success()) {
             Some(output) => Ok(text(&output).trim().to_owned()),
-            None => Err(Failure::usage(format!("git knows no revision {revision}"))),
+            None => Err(Failure::usage(format!("git has no revision {revision}"))),
         }
     }
 

@@ -53,9 +53,7 @@ fn package(export: &Export<'_>, subject: &Subject, refused: bool) -> Result<usiz
         match key_numbers(export.trust.key_file(person, key)).map_err(doing("read a key"))? {
             Some(numbers) => keys.push((key.fingerprint.clone(), public_key(&key.fingerprint, numbers))),
             None => {
-                export
-                    .output
-                    .note(&format!("in-toto: {}'s key is of a kind that it does not know", person.id));
+                export.output.note(&format!("in-toto: {}'s key type is not supported", person.id));
                 continue;
             }
         }

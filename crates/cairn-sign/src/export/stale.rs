@@ -21,7 +21,7 @@ pub fn remove(dir: &Path) -> Result<()> {
 }
 
 fn sweep(folder: &Path, ours: &dyn Fn(&str) -> bool) -> Result<()> {
-    let failed = || doing::<std::io::Error>(format!("remove a former export from {}", folder.display()));
+    let failed = || doing::<std::io::Error>(format!("remove an earlier export from {}", folder.display()));
     let entries = match fs::read_dir(folder) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
         entries => entries.map_err(failed())?,

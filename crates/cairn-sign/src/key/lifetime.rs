@@ -42,7 +42,7 @@ impl<'a> Keys<'a> {
         let (now, keys) = (self.proposal.now, self.unrevoked()?);
         let wanted = not_after.map_or_else(|| date::show(now + LIFETIME), str::to_owned);
         date::parse(&wanted)
-            .ok_or_else(|| Failure::usage(format!("{wanted} is not a day: write it as 2027-06-30")))?;
+            .ok_or_else(|| Failure::usage(format!("{wanted} is not a date: write it as 2027-06-30")))?;
         let last = keys.iter().map(|key| key.not_after).max();
         for key in keys.into_iter().filter(|key| key.not_after.0 > now || Some(key.not_after) == last) {
             let in_gpg = (key.kind == KeyKind::Openpgp).then(|| gpg::find(&key.fingerprint)).flatten();
@@ -53,7 +53,7 @@ impl<'a> Keys<'a> {
                         "gpg --quick-set-expire {0} 2y && gpg --quick-set-expire {0} 2y '*'",
                         key.primary
                     ),
-                    None => "give a later day with --not-after".to_owned(),
+                    None => "give a later date with --not-after".to_owned(),
                 };
                 return Err(Failure::failed(format!(
                     "{} already counts until {}",
@@ -147,7 +147,7 @@ impl<'a> Keys<'a> {
             .find(is_right)
             .ok_or_else(|| {
                 Failure::failed(format!("cannot edit trust/{path}"))
-                    .hint("write each day there as not-after = \"2027-06-30\"")
+                    .hint("write each date there as not-after = \"2027-06-30\"")
             })?;
         self.files.0.insert(path, text.into_bytes());
         Ok(())

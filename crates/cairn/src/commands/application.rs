@@ -35,7 +35,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     }
     let to_pipe = destinations.iter().any(is_stdout);
     if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("the image needs standard output for itself")
+        return Err(Failure::usage("standard output is already used for the image")
             .hint("cairn build -o type=docker . | docker load"));
     }
     let engine = session::engine(global, &args.how, args.update, output)?;

@@ -32,9 +32,8 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     let mut engine = replaced(global, args, output)?;
     if args.elsewhere {
         // Nobody waits for a second build whose comparison was killed.
-        set_parent_process_death_signal(Some(Signal::TERM)).map_err(|error| {
-            Failure::failed("the end of the comparison cannot be watched").because(&error)
-        })?;
+        set_parent_process_death_signal(Some(Signal::TERM))
+            .map_err(|error| Failure::failed("cannot monitor the comparing process").because(&error))?;
         let same: Vec<Same> = args.same.iter().map(|same| (*same).into()).collect();
         engine.options.circumstances = conditions::other(&engine.options.circumstances, &same);
         engine.options.idle_cpus = false;

@@ -103,7 +103,7 @@ fn last_build(global: &Global, text: &str) -> Result<Digest> {
     }
     let built = engine.finished(&name).map_err(|e| session::failure(&e))?;
     built.map(|built| built.record.image).ok_or_else(|| {
-        Failure::failed(format!("{name} has not been built on this machine as it is now"))
+        Failure::failed(format!("{name} has not been built on this machine from its current definition"))
             .hint(format!("cairn build {name}"))
     })
 }

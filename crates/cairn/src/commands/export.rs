@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
     let to_pipe = args.file == Path::new("-") || links_to_stdout(&args.file);
     if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("the image needs standard output for itself")
+        return Err(Failure::usage("standard output is already used for the image")
             .hint(format!("cairn export {} - | docker load", args.name)));
     }
     let mut engine = session::engine(global, &args.how, false, output)?;

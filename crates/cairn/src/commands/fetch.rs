@@ -118,7 +118,7 @@ fn each(
     let what = format!("{} of {} sources could not be downloaded", failed.len(), needed.len());
     let failure = failed.into_iter().fold(Failure::failed(what), Failure::cause);
     Err(failure.hint(
-        "name another place in mirrors.tsv, or a directory that has them in CAIRN_SOURCES; the rest is kept",
+        "add another location to mirrors.tsv, or a directory that has them in CAIRN_SOURCES; the rest is kept",
     ))
 }
 

@@ -91,8 +91,8 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         return differs.map_or(Ok(()), Err);
     }
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
-        .hint("the lines above name file, bytes and the likely cause")
-        .hint("cairn reproduce --same clock NAME, and so on, tells which condition it is"))
+        .hint("the lines above show the file, the bytes and the likely cause")
+        .hint("cairn reproduce --same clock NAME    # try each condition to find the cause"))
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.

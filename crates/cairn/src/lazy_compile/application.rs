@@ -32,5 +32,5 @@ pub fn fetch_image(_: &Global, _: &Store, _: &str, _: Digest, _: bool, _: Output
 
 fn later<T>() -> Result<T> {
     super::need();
-    Err(Failure::failed("this command needs the whole of cairn"))
+    Err(Failure::failed("this command needs the full build of cairn"))
 }

@@ -143,7 +143,7 @@ fn what_cannot_be_expanded_says_why() {
         ("${X/a}", "the pattern of ${x/p/r} has no end"),
         ("${X//a}", "the pattern of ${x/p/r} has no end"),
         ("${X/a/b", "${ without }"),
-        ("${X#a\\b}", "\"\\\\b\" means nothing in a pattern"),
+        ("${X#a\\b}", "\"\\\\b\" is not valid in a pattern"),
         ("${X//a/\\$1}", "a $ in the replacement of ${x//p/r} means different things to different engines"),
     ];
     for (text, want) in table {

@@ -95,7 +95,7 @@ fn json(parser: &Parser<'_>, line: &Line<'_>) -> Result<Option<Vec<Word>>, Error
         }
         Err(NoJson::NotAString(at)) => {
             let span = line.rest.locate_range(at..at + 1);
-            Err(parser.source.error(span, "a list of strings holds something else", "\"…\""))
+            Err(parser.source.error(span, "the list has an item that is not a string", "\"…\""))
         }
     }
 }
@@ -129,9 +129,9 @@ fn arg(parser: &Parser<'_>, word: &Word) -> Result<Arg, Error> {
     let is_name = name.text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && name.text.bytes().all(|c| c.is_ascii_alphanumeric() || c == b'_');
     if !is_name {
-        let message = format!("{:?} cannot name an argument", name.text);
+        let message = format!("{:?} is not a valid argument name", name.text);
         let span = if name.text.is_empty() { word.span() } else { name.span() };
-        return Err(parser.source.error(span, message, "letters, digits and _, no digit first"));
+        return Err(parser.source.error(span, message, "letters, digits and _, not starting with a digit"));
     }
     Ok(Arg { span: word.span(), name: name.text, default })
 }
@@ -202,7 +202,7 @@ fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), E
             let expected = "no flag, and cairn build --allow-network";
             return Err(parser.source.error(network.span(), "RUN never shares the host's network", expected));
         }
-        let expected = "no flag, or --network=none; files come in by ADD --checksum=sha256:… URL";
+        let expected = "no flag, or --network=none; download files with ADD --checksum=sha256:… URL";
         return Err(parser.source.error(network.span(), "RUN never has a network", expected));
     }
     let mounts = flags.values("mount")?;

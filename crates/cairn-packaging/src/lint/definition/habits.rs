@@ -91,7 +91,7 @@ pub fn advice(recipe: &Recipe) -> Vec<Finding> {
                 span: Span { start, end: start },
                 rule: "long-line",
                 message: format!("a line of {length} characters"),
-                hint: "several lines, each but the last with a \\ at its end, one flag on each".to_owned(),
+                hint: "several lines, continued with \\, one flag on each".to_owned(),
             });
         }
         start += line.len() as u32;

@@ -30,7 +30,7 @@ pub fn run(global: &Global, command: &KeyCommand, output: Output) -> Result<()> 
                 &output,
             )?;
             output.note(&format!("{}: added {}", addition.write()?.display(), key.fingerprint));
-            output.note("Next: cairn policy propose, and then enough roots type cairn policy sign");
+            output.note("Next: cairn policy propose, and then enough roots run cairn policy sign");
             Ok(())
         }
         KeyCommand::Renew { keys, not_after } => {
@@ -53,8 +53,7 @@ fn change(
     let (after, root) = before.amend(edit(Keys::of(&before, &args.person, args.key.as_deref())?)?)?;
     ask::show_changes(project, &after, &root);
     println!("root {}", root.version);
-    output
-        .note("Commit trust/. This takes effect when enough roots have typed: cairn policy sign --as PERSON");
+    output.note("Commit trust/. This takes effect when enough roots have run: cairn policy sign --as PERSON");
     Ok(())
 }
 

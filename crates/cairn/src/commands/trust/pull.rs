@@ -25,7 +25,7 @@ use std::time::Instant;
 pub fn run(global: &Global, args: &Pull, output: Output) -> Result<()> {
     let to_pipe = args.output.as_deref() == Some(Path::new("-"));
     if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("the image needs standard output for itself")
+        return Err(Failure::usage("standard output is already used for the image")
             .hint("cairn pull NAME -o - | docker load"));
     }
     let (mut pulled, mut has_tree) = (Vec::new(), true);
@@ -140,7 +140,7 @@ fn permit<'a>(
     if unvouched {
         return Ok(permit);
     }
-    let hint = "--unvouched takes the image that this tree's digests/ names, on the word of the tree alone";
+    let hint = "--unvouched accepts the image in this tree's digests/ without signatures";
     gate.permit(name, Accept::Trusted).map_err(|why| why.hint(hint))
 }
 
