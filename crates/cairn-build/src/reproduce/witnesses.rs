@@ -11,7 +11,7 @@ use cairn_core::report::Report;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;
 use std::path::Path;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 pub struct Witnesses {
     /// Other engines that must build.
@@ -98,7 +98,9 @@ pub fn first(engine: &mut Engine, targets: &[Name]) -> Result<(Vec<Arc<Built>>, 
         Ok(built) => Ok((built, None)),
         // Nothing may be built on a bootstrap package that differs.
         Err(Error::DigestDiffers(all)) if all.iter().all(|difference| difference.stopped.is_empty()) => {
-            engine.digests = Mutex::default();
+            // The other digests stay, because pulled images count only while they are recorded.
+            let digests = engine.digests.get_mut().expect("no panic while it is held");
+            digests.retain(|name| all.iter().all(|difference| difference.name != *name));
             let failure = Failure::from(&Error::DigestDiffers(all));
             Ok((engine.build(targets).map_err(|error| Failure::from(&error))?, Some(failure)))
         }
