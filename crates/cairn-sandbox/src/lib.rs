@@ -53,6 +53,7 @@ pub use error::Error;
 pub use network::resolver_files;
 pub use outcome::{Outcome, Refusal, Status};
 pub use probe::{Check, probe, probe_emulation};
+pub use remedy::ANOTHER_DISK;
 pub use request::{Below, Conditions, Emulation, Limits, Mount, Request};
 pub use run::run;
 pub use single_uid::leave_lone_root;

@@ -12,8 +12,9 @@ use crate::step::Step;
 /// The first Linux with `mount_setattr`.
 const OLDEST: (u32, u32) = (5, 12);
 
-const ANOTHER_DISK: &str = "set CAIRN_HOME to a directory on ext4, xfs, btrfs or a tmpfs of Linux 6.6 \
-                            (in a container: on a volume)";
+/// The remedy for a store on a file system that builds cannot use.
+pub const ANOTHER_DISK: &str = "set CAIRN_HOME to a directory on ext4, xfs, btrfs or a tmpfs of Linux 6.6 \
+                                (in a container: on a volume)";
 
 /// What helps against `error`, if that is known.
 fn remedy(error: &Error) -> Option<String> {

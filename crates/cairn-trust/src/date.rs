@@ -13,7 +13,7 @@ impl<'de> Deserialize<'de> for Date {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Date, D::Error> {
         let text = String::deserialize(from)?;
         parse(&text)
-            .ok_or_else(|| D::Error::custom(format!("`{text}` is not a day: write it as \"2027-06-30\"")))
+            .ok_or_else(|| D::Error::custom(format!("`{text}` is not a date: write it as \"2027-06-30\"")))
     }
 }
 

@@ -16,6 +16,7 @@ pub use events::{members, milliseconds};
 pub use meter::Meter;
 
 use crate::args::{Colour, Global};
+use crate::error::{Failure, Result};
 use cairn_build::Progress;
 use cairn_build::progress::Event;
 use cairn_core::json::Value;
@@ -67,6 +68,18 @@ impl Output {
         } else {
             View::Lines(plain::Plain::new(prospect))
         }
+    }
+
+    /// Fails unless an image can be written to standard output. `example` is a command that pipes one.
+    pub fn require_pipe(&self, example: &str) -> Result<()> {
+        let problem = if self.json {
+            "standard output is already used for the image"
+        } else if std::io::stdout().is_terminal() {
+            "an image cannot be written to a terminal"
+        } else {
+            return Ok(());
+        };
+        Err(Failure::usage(problem).hint(example))
     }
 
     /// A remark that is no result: standard error, unless quiet or JSON.

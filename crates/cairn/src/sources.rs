@@ -19,6 +19,10 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+/// The hint for a source that could not be downloaded.
+pub const OTHER_LOCATION: &str =
+    "add another location to mirrors.tsv, or a directory with copies to CAIRN_SOURCES";
+
 /// Sources from the store, else from the places that the fetcher knows.
 pub struct StoreSources {
     store: Arc<Store>,
@@ -63,8 +67,7 @@ impl StoreSources {
         let hint = if first.offline {
             format!("cairn fetch {}", names.join(" "))
         } else {
-            "add another location to mirrors.tsv, or a directory that has the file in CAIRN_SOURCES"
-                .to_owned()
+            OTHER_LOCATION.to_owned()
         };
         let what = match names[..] {
             [name] => format!("{name}: a source is missing"),

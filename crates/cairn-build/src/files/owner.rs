@@ -119,10 +119,13 @@ pub fn write_attribute(disk: &Path, meta: &Metadata, owner: Owner) -> io::Result
         || -> io::Result<()> { Ok(lsetxattr(disk, ATTRIBUTE, text.as_bytes(), XattrFlags::empty())?) };
     match write() {
         Err(error) if error.kind() == io::ErrorKind::PermissionDenied => with_mode(disk, meta, 0o700, write),
-        Err(error) if error.raw_os_error() == Some(Errno::NOTSUP.raw_os_error()) => Err(io::Error::other(
-            "the store's file system has no extended attributes, which builds without root need for file \
-             owners: set CAIRN_HOME to a directory on ext4, xfs, btrfs or a tmpfs of Linux 6.6",
-        )),
+        Err(error) if error.raw_os_error() == Some(Errno::NOTSUP.raw_os_error()) => {
+            Err(io::Error::other(format!(
+                "the store's file system has no extended attributes, which builds without root need for file \
+                 owners: {}",
+                cairn_sandbox::ANOTHER_DISK
+            )))
+        }
         result => result,
     }
 }

@@ -17,7 +17,7 @@ use cairn_core::layout;
 use cairn_core::store::Store;
 use cairn_core::tree::Tree;
 use cairn_trust::pins;
-use std::io::{self, BufWriter, IsTerminal, Write};
+use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
 pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
@@ -34,9 +34,8 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
         layout::check_name(name).map_err(|error| Failure::usage(error.to_string()))?;
     }
     let to_pipe = destinations.iter().any(is_stdout);
-    if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("standard output is already used for the image")
-            .hint("cairn build -o type=docker . | docker load"));
+    if to_pipe {
+        output.require_pipe("cairn build -o type=docker . | docker load")?;
     }
     let engine = session::engine(global, &args.how, args.update, output)?;
     let targets = &session::targets(&engine.tree, &Names { names: args.names.clone() })?[..1];

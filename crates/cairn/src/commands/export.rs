@@ -2,20 +2,19 @@
 
 use crate::args::{Export, Global};
 use crate::commands::finished;
-use crate::error::{Failure, Result, doing, printing};
+use crate::error::{Result, doing, printing};
 use crate::output::{Output, size};
 use crate::session;
 use cairn_core::layout;
 use std::fs::{self, File};
-use std::io::{self, BufWriter, IsTerminal, Write};
+use std::io::{self, BufWriter, Write};
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 pub fn run(global: &Global, args: &Export, output: Output) -> Result<()> {
     let to_pipe = args.file == Path::new("-") || links_to_stdout(&args.file);
-    if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("standard output is already used for the image")
-            .hint(format!("cairn export {} - | docker load", args.name)));
+    if to_pipe {
+        output.require_pipe(&format!("cairn export {} - | docker load", args.name))?;
     }
     let mut engine = session::engine(global, &args.how, false, output)?;
     let name = session::find(&engine.tree, &args.name)?;

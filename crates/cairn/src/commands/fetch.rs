@@ -10,7 +10,7 @@ use crate::error::{Failure, Result, doing};
 use crate::output::{Meter, Output, print_json, redact};
 use crate::project::{self, Project};
 use crate::session;
-use crate::sources::StoreSources;
+use crate::sources::{OTHER_LOCATION, StoreSources};
 use cairn_build::Sources as _;
 use cairn_build::emulator;
 use cairn_build::sources::SourceError;
@@ -117,9 +117,7 @@ fn each(
     }
     let what = format!("{} of {} sources could not be downloaded", failed.len(), needed.len());
     let failure = failed.into_iter().fold(Failure::failed(what), Failure::cause);
-    Err(failure.hint(
-        "add another location to mirrors.tsv, or a directory that has them in CAIRN_SOURCES; the rest is kept",
-    ))
+    Err(failure.hint(format!("{OTHER_LOCATION}; the rest is kept")))
 }
 
 fn show((name, digest, source): Needed<'_>, output: Output) {

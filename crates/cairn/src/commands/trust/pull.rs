@@ -18,15 +18,14 @@ use cairn_core::tree::{Name, Tree};
 use cairn_trust::gate::{Accept, Permit};
 use cairn_trust::reference::Reference;
 use std::fs::{self, File};
-use std::io::{self, BufWriter, IsTerminal};
+use std::io::{self, BufWriter};
 use std::path::Path;
 use std::time::Instant;
 
 pub fn run(global: &Global, args: &Pull, output: Output) -> Result<()> {
     let to_pipe = args.output.as_deref() == Some(Path::new("-"));
-    if to_pipe && (output.json || io::stdout().is_terminal()) {
-        return Err(Failure::usage("standard output is already used for the image")
-            .hint("cairn pull NAME -o - | docker load"));
+    if to_pipe {
+        output.require_pipe("cairn pull NAME -o - | docker load")?;
     }
     let (mut pulled, mut has_tree) = (Vec::new(), true);
     Authority::for_each(global, &args.site, &args.names, Purpose::Pull, output, |authority, images| {
