@@ -37,15 +37,13 @@ pub struct Entry {
 impl Entry {
     /// The entry for a build that `engine` repeated on this machine.
     pub fn here(record: &BuildRecord, engine: &str) -> Self {
-        let platform: Platform = record.platform.parse().unwrap_or_default();
+        Self::new(&record.name, record.platform.parse().unwrap_or_default(), record.image, engine)
+    }
+
+    pub(super) fn new(name: &Name, platform: Platform, image: Digest, engine: &str) -> Self {
         let cpu = if platform == Platform::NATIVE { cpu_model() } else { "qemu".to_owned() };
         let cpu = if cpu.is_empty() { std::env::consts::ARCH.to_owned() } else { cpu };
-        Self {
-            package: platform.variant_of(&record.name),
-            image: record.image,
-            engine: engine.to_owned(),
-            cpu,
-        }
+        Self { package: platform.variant_of(name), image, engine: engine.to_owned(), cpu }
     }
 
     fn parse(line: &str) -> Option<Self> {

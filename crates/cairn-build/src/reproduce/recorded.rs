@@ -1,19 +1,28 @@
 //! Reproducing with a single build: the digest in `digests/` stands for the first.
 
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 
-use super::{Reproduced, Same, conditions};
+use super::{Reproduced, Same, conditions, ledger};
+use crate::drivers::EMBEDDED;
+use crate::progress::{Event, Progress};
 use crate::{Engine, Options};
 
 /// Builds what the store lacks of `targets` and their dependencies, under the conditions of a second build.
 ///
-/// Returns the builds that have the recorded digest, and the failure if there are others.
+/// Returns the builds that have the recorded digest, and the failure if there are others. With `record_in`, each
+/// such build is added to that tree's ledger as soon as it finishes, so that an interruption does not lose it.
 pub fn rebuild(
     engine: &mut Engine,
     targets: &[Name],
     same: &[Same],
+    record_in: Option<&Path>,
 ) -> Result<(Vec<Reproduced>, Option<Failure>)> {
     let missing = engine.unfinished(targets).map_err(|error| Failure::from(&error))?;
     if let Some(name) = missing.iter().find(|name| recorded(engine, name).is_none()) {
@@ -26,7 +35,20 @@ pub fn rebuild(
     let circumstances = conditions::other(&usual.circumstances, same);
     // Cached steps may come from the very build that was recorded.
     engine.options = Options { circumstances, idle_cpus: false, no_cache: true, ..usual.clone() };
+    let progress = engine.progress.clone();
+    if let Some(root) = record_in {
+        engine.progress = Arc::new(Recorder {
+            next: progress.clone(),
+            root: root.to_owned(),
+            platform: engine.tree.platform,
+            expected: missing
+                .iter()
+                .filter_map(|name| Some((name.clone(), recorded(engine, name)?)))
+                .collect(),
+        });
+    }
     let failure = engine.build(&missing).err().map(|error| Failure::from(&error));
+    engine.progress = progress;
     engine.options = usual;
     engine.imported.clear();
 
@@ -40,6 +62,26 @@ pub fn rebuild(
         })
     });
     Ok((results.filter(Reproduced::is_equal).collect(), failure))
+}
+
+/// Adds builds that have the expected digest to the ledger, and passes every event on.
+struct Recorder {
+    next: Arc<dyn Progress>,
+    root: PathBuf,
+    platform: Platform,
+    expected: BTreeMap<Name, Digest>,
+}
+
+impl Progress for Recorder {
+    fn event(&self, event: &Event) {
+        if let Event::PackageFinished { package, image, cached: false, .. } = event
+            && self.expected.get(package) == Some(image)
+        {
+            // The caller records all results again at the end, and reports a failure then.
+            let _ = ledger::add(&self.root, ledger::Entry::new(package, self.platform, *image, EMBEDDED));
+        }
+        self.next.event(event);
+    }
 }
 
 fn recorded(engine: &Engine, name: &Name) -> Option<Digest> {

@@ -43,7 +43,8 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     require_engines(&witnesses)?;
     session::fetch(global, &engine, &targets, args.how.offline, output)?;
     if args.once {
-        let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same)?;
+        let record_in = args.record.then_some(root.as_path());
+        let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same, record_in)?;
         for result in equal {
             show(&result, output);
             targets.retain(|name| *name != result.first.record.name);
