@@ -1,11 +1,12 @@
 //! Reproducing with a single build: the digest in `digests/` stands for the first.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 
@@ -36,8 +37,8 @@ pub fn rebuild(
     // Cached steps may come from the very build that was recorded.
     engine.options = Options { circumstances, idle_cpus: false, no_cache: true, ..usual.clone() };
     let progress = engine.progress.clone();
-    if let Some(root) = record_in {
-        engine.progress = Arc::new(Recorder {
+    let recorder = record_in.map(|root| {
+        Arc::new(Recorder {
             next: progress.clone(),
             root: root.to_owned(),
             platform: engine.tree.platform,
@@ -45,12 +46,17 @@ pub fn rebuild(
                 .iter()
                 .filter_map(|name| Some((name.clone(), recorded(engine, name)?)))
                 .collect(),
-        });
+            first_error: Mutex::new(None),
+        })
+    });
+    if let Some(recorder) = &recorder {
+        engine.progress = recorder.clone();
     }
     let failure = engine.build(&missing).err().map(|error| Failure::from(&error));
     engine.progress = progress;
     engine.options = usual;
     engine.imported.clear();
+    let failure = failure.or_else(|| recorder?.failure());
 
     let finished = engine.finished_all(&missing).map_err(|error| Failure::from(&error))?;
     let results = missing.iter().filter_map(|name| {
@@ -70,6 +76,15 @@ struct Recorder {
     root: PathBuf,
     platform: Platform,
     expected: BTreeMap<Name, Digest>,
+    first_error: Mutex<Option<io::Error>>,
+}
+
+impl Recorder {
+    /// Why the ledger lacks a result, if it does.
+    fn failure(&self) -> Option<Failure> {
+        let error = self.first_error.lock().expect("no panic while it is held").take();
+        error.map(doing(format!("write {}", ledger::FILE)))
+    }
 }
 
 impl Progress for Recorder {
@@ -77,8 +92,10 @@ impl Progress for Recorder {
         if let Event::PackageFinished { package, image, cached: false, .. } = event
             && self.expected.get(package) == Some(image)
         {
-            // The caller records all results again at the end, and reports a failure then.
-            let _ = ledger::add(&self.root, ledger::Entry::new(package, self.platform, *image, EMBEDDED));
+            let entry = ledger::Entry::new(package, self.platform, *image, EMBEDDED);
+            if let Err(error) = ledger::add(&self.root, entry) {
+                self.first_error.lock().expect("no panic while it is held").get_or_insert(error);
+            }
         }
         self.next.event(event);
     }

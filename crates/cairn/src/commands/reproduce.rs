@@ -12,7 +12,7 @@ use crate::error::{Failure, Kind, Result, doing};
 use crate::output::{Output, print_json, visible};
 use crate::project::Project;
 use crate::session;
-use cairn_build::drivers::{EMBEDDED, Foreign};
+use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::second_site::Elsewhere;
 use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
 use cairn_build::reproduce::{ReproduceError, Reproduced, Same, ledger, recorded};
@@ -48,9 +48,6 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         for result in equal {
             show(&result, output);
             targets.retain(|name| *name != result.first.record.name);
-            if args.record {
-                record(&root, &[(EMBEDDED, result)], &[])?;
-            }
         }
         failure.map_or(Ok(()), Err)?;
     }
