@@ -228,6 +228,10 @@ fn small(word: &str) -> bool {
 
 /// A number of 4 bytes around the difference that is a time in both files.
 fn binary_time(a: &[u8], b: &[u8], offset: usize, known: &Known) -> bool {
+    // One random number in six is a plausible time.
+    if known.clock_ahead.is_none() && noise(a, b, offset) {
+        return false;
+    }
     // From 2015 to 2037.
     let recent = |time: u32| (1_420_000_000..2_145_000_000).contains(&time);
     let ahead = |first: u32, second: u32| match known.clock_ahead {
@@ -354,6 +358,7 @@ fn is_text(byte: &u8) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use cairn_core::digest::Digest;
 
     fn guessed(a: &[u8], b: &[u8], known: &Known) -> Cause {
         let offset = a.iter().zip(b).position(|(a, b)| a != b).unwrap_or(a.len().min(b.len()));
@@ -413,5 +418,20 @@ mod tests {
     fn bytes_without_pattern_are_random() {
         let (a, b) = (Vec::from_iter(0x80..0xa0u8), Vec::from_iter((0xa0..0xc0u8).rev()));
         assert_eq!(guessed(&a, &b, &Known::default()), Cause::Random);
+    }
+
+    #[test]
+    fn a_random_identifier_is_not_blamed_on_the_clock() {
+        let file = |seed: u32| [b"id\0\0".as_slice(), Digest::of(&seed.to_le_bytes()).as_bytes()].concat();
+        for seed in 0..1000 {
+            assert_eq!(guessed(&file(seed), &file(seed + 1), &Known::default()), Cause::Random, "{seed}");
+        }
+    }
+
+    #[test]
+    fn the_time_in_a_gzip_header_is_found_although_compressed_data_follows() {
+        let data = Digest::of(b"data");
+        let file = |time: u32| [b"\x1f\x8b\x08\0".as_slice(), &time.to_le_bytes(), data.as_bytes()].concat();
+        assert_eq!(guessed(&file(1_763_832_000), &file(2_057_000_001), &Known::default()), Cause::Time);
     }
 }
