@@ -7,12 +7,11 @@ use crate::output::{Output, count, duration, milliseconds, print_json};
 use crate::remote;
 use crate::session;
 use cairn_build::remote::{Farm, JOBS};
-use cairn_build::reproduce::{Same, conditions};
+use cairn_build::reproduce::{Same, conditions, end_with_parent};
 use cairn_build::{Built, Engine};
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Tree};
-use rustix::process::{Signal, set_parent_process_death_signal};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -31,8 +30,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     }
     let mut engine = replaced(global, args, output)?;
     if args.elsewhere {
-        // Nobody waits for a second build whose comparison was killed.
-        set_parent_process_death_signal(Some(Signal::TERM))
+        end_with_parent()
             .map_err(|error| Failure::failed("cannot monitor the comparing process").because(&error))?;
         let same: Vec<Same> = args.same.iter().map(|same| (*same).into()).collect();
         engine.options.circumstances = conditions::other(&engine.options.circumstances, &same);
