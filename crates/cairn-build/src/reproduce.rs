@@ -18,8 +18,6 @@ pub mod second_site;
 pub mod second_store;
 pub mod witnesses;
 
-pub use child::end_with_parent;
-
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};

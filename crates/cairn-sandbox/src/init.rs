@@ -12,10 +12,11 @@ use rustix::net::{AddressFamily, RecvFlags, SocketFlags, SocketType, socket_with
 use rustix::pipe::{PipeFlags, pipe_with};
 use rustix::process::{
     DumpableBehavior, Pid, Resource, Rlimit, Signal, WaitOptions, getrlimit, set_dumpable_behavior,
-    set_parent_process_death_signal, setrlimit, umask,
+    setrlimit, umask,
 };
 
 use crate::command::{self, Handover, Word};
+use crate::parent::end_with_parent;
 use crate::plan::Plan;
 use crate::processes;
 use crate::report::Report;
@@ -44,7 +45,7 @@ pub fn main(plan: &mut Plan) -> ! {
 fn live(plan: &mut Plan) -> Result<(), Failure> {
     // An ignored SIGCHLD would lose how the command ends.
     sys::default_signals();
-    follow(plan).at(Step::Watch)?;
+    end_with_parent(Signal::KILL, &plan.report).at(Step::Watch)?;
     if let Some(group) = plan.group {
         rustix::io::write(sys::borrow(group), b"0").at(Step::Ceiling)?;
         sys::hide_control_groups().at(Step::Ceiling)?;
@@ -79,18 +80,6 @@ fn live(plan: &mut Plan) -> Result<(), Failure> {
     let binfmt = (!plan.interpreters.is_empty()).then(|| crate::emulation::register(&plan.interpreters));
     let _binfmt = binfmt.transpose().at(Step::Emulator)?;
     start(plan, proc, first)
-}
-
-/// Die with the caller.
-fn follow(plan: &Plan) -> Result<(), Errno> {
-    set_parent_process_death_signal(Some(Signal::KILL))?;
-    // It may have died before that; then nobody holds the other end.
-    let mut fds = [PollFd::new(&plan.report, PollFlags::empty())];
-    poll(&mut fds, Some(&Timespec { tv_sec: 0, tv_nsec: 0 }))?;
-    if fds[0].revents().intersects(PollFlags::HUP | PollFlags::ERR) {
-        sys::exit(0);
-    }
-    Ok(())
 }
 
 const REPORT: RawFd = 3;

@@ -10,8 +10,6 @@ use crate::drivers::{EMBEDDED, Foreign};
 use crate::reproduce::{Same, Witness, conditions};
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
-use rustix::event::{PollFd, PollFlags, Timespec, poll};
-use rustix::process::{Signal, set_parent_process_death_signal};
 use std::collections::BTreeMap;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -117,19 +115,6 @@ impl<'a> Child<'a> {
         }
         Ok(command)
     }
-}
-
-/// Called in the second build, which nobody waits for once the comparison is killed.
-pub fn end_with_parent() -> std::io::Result<()> {
-    set_parent_process_death_signal(Some(Signal::TERM))?;
-    // A parent that has already died sends no signal, but has closed its end of our output.
-    let stdout = std::io::stdout();
-    let mut output = [PollFd::new(&stdout, PollFlags::empty())];
-    poll(&mut output, Some(&Timespec::default()))?;
-    if output[0].revents().contains(PollFlags::ERR) {
-        return Err(std::io::ErrorKind::BrokenPipe.into());
-    }
-    Ok(())
 }
 
 impl Witness for Child<'_> {

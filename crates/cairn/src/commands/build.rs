@@ -7,11 +7,12 @@ use crate::output::{Output, count, duration, milliseconds, print_json};
 use crate::remote;
 use crate::session;
 use cairn_build::remote::{Farm, JOBS};
-use cairn_build::reproduce::{Same, conditions, end_with_parent};
+use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Tree};
+use rustix::process::Signal;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -30,7 +31,8 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     }
     let mut engine = replaced(global, args, output)?;
     if args.elsewhere {
-        end_with_parent()
+        // Nobody waits for the second build once the comparison is killed.
+        cairn_sandbox::end_with_parent(Signal::TERM, std::io::stdout())
             .map_err(|error| Failure::failed("cannot monitor the comparing process").because(&error))?;
         let same: Vec<Same> = args.same.iter().map(|same| (*same).into()).collect();
         engine.options.circumstances = conditions::other(&engine.options.circumstances, &same);
