@@ -1,5 +1,5 @@
-//! Every case of `tests/golden/` through the engine: the image digest must be the one
-//! that a real BuildKit gave (`tests/golden/record`).
+//! Every case of `tests/tool/golden/` through the engine: the image digest must be the one
+//! that a real BuildKit gave (`tools/golden/record`).
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -35,7 +35,7 @@ impl Drop for Area {
 }
 
 fn golden() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/tool/golden")
 }
 
 /// Case and manifest digest.

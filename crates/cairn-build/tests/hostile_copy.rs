@@ -1,6 +1,6 @@
 //! Copies that try to reach outside of the root they belong to.
 //!
-//! Each case of `tests/hostile/copy/` is a recipe; what it must not be able to do
+//! Each case of `tests/tool/hostile-copy/` is a recipe; what it must not be able to do
 //! stands in its first line. A file with a secret lies beside the package, and no case
 //! may bring it into an image or change it.
 
@@ -59,7 +59,7 @@ fn evil_archive(dir: &Path) {
 
 #[test]
 fn no_copy_leaves_its_root() {
-    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/hostile/copy");
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/tool/hostile-copy");
     let mut count = 0;
     for case in fs::read_dir(&cases).expect("the cases are in the tree") {
         let path = case.expect("readable").path();

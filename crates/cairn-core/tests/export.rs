@@ -171,7 +171,7 @@ fn podman_loads_an_image_under_its_name_and_digest() {
 }
 
 /// `CAIRN_TEST_DOCKER` is a docker command, for instance one that reaches the private
-/// daemon of `tests/golden/buildkit`.
+/// daemon of `tools/golden/buildkit`.
 #[test]
 #[ignore = "needs docker: see the comment"]
 fn docker_loads_each_image_under_its_name() {

@@ -1,6 +1,6 @@
 //! Holds our config and manifest against those that a real BuildKit wrote.
 //!
-//! `tests/golden/record` made the documents; none of them comes from our own code. The
+//! `tools/golden/record` made the documents; none of them comes from our own code. The
 //! whole way from a Containerfile to these digests is tested with the engine.
 
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ use cairn_core::plan::plan;
 use cairn_core::tar::{Accept, Owners, Reader, Writer, extract, write_tree};
 
 fn golden() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/golden")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/tool/golden")
 }
 
 /// Each case's digests: manifest, config, layers.
@@ -81,7 +81,7 @@ fn every_containerfile_is_planned_to_buildkits_config_and_history() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// Needs `tests/golden/record DIR` to have run and `CAIRN_GOLDEN_IMAGES=DIR/shared/images`:
+/// Needs `tools/golden/record DIR` to have run and `CAIRN_GOLDEN_IMAGES=DIR/shared/images`:
 /// the layers themselves are too large to keep in the tree.
 #[test]
 #[ignore = "needs the recorded images: see the comment"]

@@ -48,7 +48,7 @@ fn run(name: &str, seeds: &[Vec<u8>], body: impl Fn(&[u8])) {
 
 #[test]
 fn no_definition_breaks_the_parser_or_the_planner() {
-    run("containerfile", &files("tests/golden/cases", ".Containerfile"), texts::containerfile);
+    run("containerfile", &files("tests/tool/golden/cases", ".Containerfile"), texts::containerfile);
 }
 
 #[test]
@@ -62,5 +62,5 @@ fn no_ignore_file_breaks_its_reader() {
 
 #[test]
 fn no_document_breaks_the_reader_of_json() {
-    run("json", &files("tests/golden/documents", ".json"), texts::json);
+    run("json", &files("tests/tool/golden/documents", ".json"), texts::json);
 }

@@ -19,7 +19,7 @@ struct Trees(PathBuf);
 impl Trees {
     fn make(name: &str) -> Trees {
         let dir = std::env::temp_dir().join(format!("cairn-{name}-{}", std::process::id()));
-        let script = project().join("tests/golden/make-context");
+        let script = project().join("tests/tool/golden/make-context");
         let status = Command::new(script).arg(&dir).status().expect("sh is there");
         assert!(status.success());
         Trees(dir)

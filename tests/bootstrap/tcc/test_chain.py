@@ -9,7 +9,7 @@ import steps
 from chain import STAGE0, context_files
 from support import chain
 
-SCRIPTS = pathlib.Path(__file__).parent.parent
+SCRIPTS = pathlib.Path(__file__).resolve().parents[3] / "tools/bootstrap"
 
 
 def script(name, *arguments):

@@ -1,0 +1,204 @@
+"""A small tree, three people with real keys, and a web server for what they publish."""
+
+import atexit
+import functools
+import glob
+import hashlib
+import http.server
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import threading
+from collections.abc import Callable
+from pathlib import Path
+
+CHECKOUT = Path(__file__).resolve().parents[3]
+CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
+WORK = Path(tempfile.mkdtemp(prefix="gate."))
+ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg")}
+BASE, TOP = "core/base", "core/top"
+FAKETIME = {"LD_PRELOAD": glob.glob("/usr/lib/*/faketime/libfaketime.so.1")[0], "NO_FAKE_STAT": "1"}
+POLICY = """version = 1
+repository = "images.example"
+algorithms = { openpgp = ["ed25519"], ssh = ["ssh-ed25519"], hashes = ["sha512"], rsa-minimum-bits = 3072 }
+maximum-age = { signature-days = 3650, snapshot-days = 30 }
+snapshot = { threshold = 1 }
+groups.default = { maintainers = 1, reviewers = 1, reproducers = 2 }
+"""
+
+
+@atexit.register
+def clean_up() -> None:
+    subprocess.run(["gpgconf", "--kill", "all"], env=ENVIRONMENT, check=False)
+    shutil.rmtree(WORK)
+
+
+def run(*command: object, **variables: str) -> subprocess.CompletedProcess[str]:
+    words = [str(word) for word in command]
+    return subprocess.run(words, env=ENVIRONMENT | variables, capture_output=True, text=True, check=False)
+
+
+def serve(answer: Callable[[str], bytes | None]) -> str:
+    """Starts a server that sends the headers of a registry. Returns HOST:PORT."""
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def log_message(self, *_: object) -> None:
+            pass
+
+        def handle(self) -> None:
+            try:
+                # Clients try TLS first.
+                if self.rfile.peek(1)[:1] in (b"G", b"H"):
+                    super().handle()
+                else:
+                    self.wfile.write(b"HTTP/1.0 400 Bad Request\r\n\r\n")
+            except ConnectionError:
+                pass
+
+        def do_GET(self) -> None:
+            body = answer(self.path)
+            self.send_response(404 if body is None else 200)
+            self.send_header("Content-Type", "application/vnd.oci.image.manifest.v1+json")
+            self.send_header("X-Registry-Supports-Signatures", "1")
+            self.send_header("Content-Length", str(len(body or b"")))
+            self.end_headers()
+            if self.command == "GET":
+                self.wfile.write(body or b"")
+
+        do_HEAD = do_GET
+
+    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return f"127.0.0.1:{server.server_port}"
+
+
+def published(path: str) -> bytes | None:
+    file = World.site / ("v2/index.json" if path == "/v2/" else path[1:])
+    return file.read_bytes() if file.is_file() else None
+
+
+HOST = serve(published)
+
+
+class World:
+    """core/top contains core/base. There is one world at a time; each person has a store in it."""
+
+    root = WORK / "world"
+    tree, site, export = root / "tree", root / "site", root / "export"
+
+    def __init__(self, start: Path | None = None) -> None:
+        self.days = 0
+        shutil.rmtree(self.root, ignore_errors=True)
+        if start:
+            shutil.copytree(start, self.root, symlinks=True)
+        else:
+            self.define(BASE, "1")
+            self.define(TOP, "1")
+            self.cairn("ada", "build", "--update")
+
+    def attempt(self, who: str, *words: object, kill_after: float = 0) -> subprocess.CompletedProcess[str]:
+        """Runs cairn `self.days` from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
+        clock = {}
+        if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
+            clock = FAKETIME | {"FAKETIME": f"+{self.days}d"}
+        killer = ["timeout", "--signal=KILL", f"{kill_after:.4f}"] if kill_after else []
+        return run(*killer, CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
+
+    def cairn(self, who: str, *words: object, status: int = 0) -> str:
+        """Both output streams of a command that must end with `status`."""
+        ended = self.attempt(who, *words)
+        output = ended.stdout + ended.stderr
+        assert ended.returncode == status, f"{words}: status {ended.returncode}, not {status}\n{output}"
+        return output
+
+    def recipe(self, name: str) -> Path:
+        return self.tree / "packages" / name / "Containerfile"
+
+    def define(self, name: str, version: str, first_stage: str = "", lines: str = "") -> None:
+        lines += f"COPY --from={BASE} . /below\n" if name == TOP else ""
+        label = f"LABEL org.opencontainers.image.version={version}"
+        self.recipe(name).parent.mkdir(parents=True, exist_ok=True)
+        self.recipe(name).write_text(f"{first_stage}FROM scratch AS package\n{label}\nCOPY file /\n{lines}")
+        self.recipe(name).with_name("file").write_text(f"{name} {version}")
+
+    def recorded(self, name: str) -> str | None:
+        lines = (line.split() for line in (self.tree / "digests/core.txt").read_text().splitlines())
+        return next((f"sha256:{image}" for image, base, _ in lines if name == f"core/{base}"), None)
+
+    def record(self, name: str, image: str | None) -> None:
+        """Edits digests/ by hand. No image withdraws the package."""
+        file, old = self.tree / "digests/core.txt", self.recorded(name)[7:]
+        lines = [line for line in file.read_text().splitlines(keepends=True) if image or old not in line]
+        file.write_text("".join(lines).replace(old, image[7:] if image else ""))
+
+    def vouch(self, *names: str) -> None:
+        self.cairn("bob", "build", "--cpus=2", *names)
+        for who, opinion in ("ada", "--propose"), ("bob", "--review"):
+            self.cairn(who, "sign", opinion, "--vote", *names)
+
+    def snapshot(self) -> None:
+        self.cairn("ada", "sign", "--snapshot")
+
+    def release(self, name: str, version: str) -> None:
+        self.define(name, version)
+        self.cairn("ada", "build", "--update")
+        self.vouch(BASE, TOP)
+        self.snapshot()
+
+    def dispute(self, name: str) -> None:
+        """dan objects, because he sees a random digest in digests/."""
+        image = self.recorded(name)
+        self.cairn("dan", "build", name)
+        self.record(name, f"sha256:{os.urandom(32).hex()}")
+        # Against a random digest his settled disputes count as open, and cairn would not sign another.
+        earlier = [file.rename(file.with_suffix(".aside")) for file in list(self.tree.glob("signatures/*/*/dan.*.dispute.sig"))]
+        self.cairn("dan", "sign", name)
+        for number, file in enumerate(earlier):
+            file.rename(file.with_name(f"dan.{number}.dispute.sig"))
+        self.record(name, image)
+
+    def verify(self, *images: str) -> list[dict]:
+        lines = map(json.loads, self.attempt("uma", "verify", "--json", *images).stdout.splitlines())
+        return [line for line in lines if "verdict" in line]
+
+    def verdict(self, image: str) -> str:
+        return self.verify(image)[0]["verdict"]
+
+    def pull(self, who: str, *words: str, status: int = 0) -> str:
+        return self.cairn(who, "pull", *words, "--from", f"http://{HOST}", status=status)
+
+    def publish(self, *words: str, who: str = "ada", status: int = 0) -> str:
+        return self.cairn(who, "publish", self.site, *words, status=status)
+
+    def export_policy(self) -> None:
+        self.cairn("ada", "policy", "export", self.export, "--mirror", HOST)
+
+    def tagged(self, name: str, tag: str) -> str | None:
+        manifest = published(f"/v2/{name}/manifests/{tag}")
+        return manifest and f"sha256:{hashlib.sha256(manifest).hexdigest()}"
+
+    def skopeo_takes(self, reference: str) -> bool:
+        policy = ["--policy", self.export / "policy-with-keys.json", "--registries.d", WORK / "none"]
+        copy = ["copy", "--src-tls-verify=false", f"docker://{HOST}/{reference}", f"dir:{self.root}/copy"]
+        return run("skopeo", *policy, *copy).returncode == 0
+
+
+@functools.cache
+def signed() -> Path:
+    """A saved world in which both packages are trusted and published."""
+    world = World()
+    (WORK / "gnupg").mkdir(mode=0o700)
+    roles = [f"--role={role}" for role in ("maintainer", "reviewer", "reproducer", "root")]
+    for who in "ada", "bob", "dan":
+        run("gpg", "--batch", "--passphrase=", "--quick-generate-key", f"{who}@example.org", "ed25519", "sign", "never")
+        world.cairn(who, "key", "add", who, *roles, "--gpg", f"{who}@example.org", "--not-after=2099-01-01")
+    (world.tree / "trust/policy.toml").write_text(POLICY)
+    world.cairn("ada", "policy", "propose", "--threshold=1", "--days=3650")
+    world.cairn("ada", "policy", "sign")
+    world.vouch(BASE, TOP)
+    world.snapshot()
+    world.publish()
+    world.export_policy()
+    return Path(shutil.copytree(world.root, WORK / "signed", symlinks=True))
