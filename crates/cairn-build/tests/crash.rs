@@ -112,7 +112,7 @@ fn a_full_disk_is_named_and_the_store_is_sound_afterwards() {
     std::fs::create_dir_all(&home).expect("writable");
     let mounted = Command::new("mount").args(["-t", "tmpfs", "-o", "size=8m", "none"]).arg(&home).output();
     if !mounted.is_ok_and(|output| output.status.success()) {
-        println!("not tried: only root can mount a small tmpfs");
+        println!("not run: needs root, to mount a file system");
         return;
     }
     let (result, _) = area.build("core/large");

@@ -56,12 +56,13 @@ fn every_case_gives_the_image_that_buildkit_gives() {
     let context = area.0.join("context");
     let made = Command::new(golden().join("make-context")).arg(&context).status();
     assert!(made.expect("sh runs").success(), "make-context needs GNU tar");
-    // tests/run names what is left out where there is none: cargo shows no output of a
-    // test that passes.
     let busybox = Path::new("/bin/busybox");
-    let runs = busybox.exists();
+    let is_dynamic = Command::new("ldd").arg(busybox).output().is_ok_and(|ldd| ldd.status.success());
+    let runs = busybox.exists() && !is_dynamic;
     if runs {
         fs::copy(busybox, context.join("busybox")).expect("both are readable");
+    } else {
+        println!("not run: the cases with a RUN line need a static /bin/busybox");
     }
     let store = Arc::new(Store::open(&area.0.join("home")).expect("a new store"));
     let only = std::env::var("CASE").ok();

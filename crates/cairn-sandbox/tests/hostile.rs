@@ -105,6 +105,10 @@ fn forbidden_calls_fail_and_are_named() {
 #[test]
 fn the_network_is_not_there_and_the_outcome_says_so() {
     let mut rig = Rig::new();
+    // This comes first, so that a broken sandbox sends nothing off the machine.
+    let server = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let ran = rig.inside(&format!("connect 127.0.0.1 {}", server.local_addr().unwrap().port()));
+    assert_eq!(ran.log(), "connect: ECONNREFUSED", "a step reaches a server of the host");
     let ran = rig.inside("connect 192.0.2.1 80 , exit 3");
     assert_eq!((ran.status(), ran.log.trim_end()), (Status::Exit(3), "connect: ENETUNREACH"));
     assert_eq!(ran.outcome().reason, Some(Refusal::Network("192.0.2.1:80".into())));

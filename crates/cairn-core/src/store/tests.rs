@@ -349,7 +349,7 @@ fn a_full_disk_is_an_error_and_leaves_a_store_that_verifies() {
     mount.args(["-t", "tmpfs", "-o", "size=1m", "tmpfs"]).arg(&home.0);
     let mounted = mount.stderr(std::process::Stdio::null()).status();
     if !mounted.is_ok_and(|status| status.success()) {
-        eprintln!("not root: a small file system cannot be mounted");
+        eprintln!("not run: needs root, to mount a file system");
         return;
     }
     let result = std::panic::catch_unwind(|| {

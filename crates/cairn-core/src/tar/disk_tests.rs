@@ -76,7 +76,7 @@ fn a_layer_unpacked_without_privileges_packs_to_the_same_bytes() {
 #[test]
 fn a_layer_unpacked_by_root_has_its_true_owners_on_disk() {
     if !rustix::process::geteuid().is_root() {
-        eprintln!("not root: true owners cannot be given");
+        eprintln!("not run: needs root, to change owners");
         return;
     }
     let scratch = Scratch::new("root");
@@ -145,7 +145,7 @@ fn attributes_that_a_layer_would_lose_are_refused() {
     let set =
         |name: &str, value: &[u8]| rustix::fs::lsetxattr(&file, name, value, rustix::fs::XattrFlags::empty());
     if set("user.note", b"lost").is_err() {
-        eprintln!("the temporary directory has no extended attributes");
+        eprintln!("not run: needs extended attributes in the temporary directory");
         return;
     }
     let refusal = || {

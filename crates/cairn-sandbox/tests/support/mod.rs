@@ -159,6 +159,7 @@ const AGAIN: &str = "CAIRN_SANDBOX_TESTS_AGAIN";
 /// Run all tests of this program as a user without rights, if this is root.
 pub fn again_as_an_ordinary_user() {
     if !is_root() || std::env::var_os(AGAIN).is_some() {
+        println!("not run: needs root, to become another user");
         return;
     }
     const NOBODY: u32 = 65534;
@@ -170,6 +171,7 @@ pub fn again_as_an_ordinary_user() {
     let status = Command::new("setpriv")
         .args([format!("--reuid={NOBODY}"), format!("--regid={NOBODY}"), "--groups=100".into()])
         .arg(program)
+        .args(["--skip", "everything_as_an_ordinary_user"])
         .env(AGAIN, "1")
         .env("TMPDIR", &dir.0)
         .current_dir(&dir.0)

@@ -28,7 +28,7 @@ fn nobody_else_gets_into_a_store_whatever_folder_it_lies_in() {
     }
     let default = "system.posix_acl_default";
     if rustix::fs::setxattr(&home.0, default, &list, XattrFlags::empty()).is_err() {
-        eprintln!("this disk has no access control lists");
+        eprintln!("not run: needs access control lists in the temporary directory");
     }
     if geteuid().is_root() {
         chown(&home.0, None, Some(64_002)).expect("root can");
@@ -48,7 +48,7 @@ fn nobody_else_gets_into_a_store_whatever_folder_it_lies_in() {
 #[test]
 fn a_store_of_somebody_else_is_refused_and_left_alone() {
     if !geteuid().is_root() {
-        eprintln!("not root: nothing can be given away");
+        eprintln!("not run: needs root, to change owners");
         return;
     }
     let home = Home::new("theirs");
@@ -114,7 +114,7 @@ fn what_is_finished_is_served_from_a_read_only_disk() {
         done.is_ok_and(|status| status.success())
     };
     if !mount(&["-t", "tmpfs", "tmpfs"]) {
-        eprintln!("not root: nothing can be mounted");
+        eprintln!("not run: needs root, to mount a file system");
         return;
     }
     let result = std::panic::catch_unwind(|| {
