@@ -1,0 +1,3 @@
+module rc
+
+go 1.24
