@@ -51,6 +51,7 @@ const (
 	HasVar
 	HasAlias
 	HasOpaque
+	HasClosure
 )
 
 // Type is interned and immutable: equal types have the same address.
@@ -64,6 +65,7 @@ type Type struct {
 	Def                       *defs.Def
 	Args                      Args
 	Bits                      syntax.Uint128
+	hash                      uint64
 }
 
 // Args is a list of types. An item's generic arguments begin with those of its trait or impl.
