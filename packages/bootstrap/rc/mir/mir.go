@@ -43,7 +43,7 @@ type StepKind uint8
 
 // The kinds of steps.
 const (
-	Deref          StepKind = iota // Of a reference or raw pointer. A Box is opened by its fields.
+	Deref          StepKind = iota // Of a reference or raw pointer. A Box is opened by its first field.
 	Field                          // Field Index of Variant, in an ADT, tuple or closure.
 	Index                          // The element whose number is in the local Index.
 	Element                        // Element Index.
@@ -51,7 +51,8 @@ const (
 	Subslice                       // All but the first Index and the last Suffix elements.
 )
 
-// Step is one projection of a place.
+// Step is one projection of a place. A field may be read as another type with the same layout: the first field of a
+// Box as a raw pointer, or a pattern type as its base.
 type Step struct {
 	Kind                   StepKind
 	Variant, Index, Suffix int
@@ -155,7 +156,7 @@ type Assign struct {
 }
 
 // Call calls a FnDef, which may be an intrinsic, or a FnPtr. The callee may overwrite an argument that is a place,
-// so each is a temporary or a value that is moved. None overlaps Result.
+// unless it is a scalar or pointer, so each other one is a temporary or is moved. None overlaps Result.
 type Call struct {
 	syntax.Span
 	Result *Place
