@@ -58,6 +58,7 @@ type Def struct {
 	VisibleIn *Def         // The module to which it is private, or nil if it is public.
 	Foreign   *syntax.Item // The extern block that declares it.
 	Lang      string       // Its name as a lang item.
+	Defines   []*Def       // The type aliases that its `#[define_opaque]` names.
 }
 
 // Local is a variable. The alternatives of an or-pattern bind the same Local.

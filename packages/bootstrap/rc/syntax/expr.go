@@ -34,6 +34,12 @@ const (
 	Deref
 )
 
+var opTexts = [...]string{
+	"+", "-", "*", "/", "%", "&", "|", "^", "<<", ">>", "==", "!=", "<", "<=", ">", ">=", "&&", "||", "-", "!", "*",
+}
+
+func (op Op) String() string { return opTexts[op] }
+
 // LitKind classifies a literal.
 type LitKind uint8
 
@@ -86,13 +92,6 @@ type ExprStmt struct {
 	Span
 	Expr      Expr
 	Semicolon bool
-}
-
-// AttrExpr is an expression with attributes. Expansion removes this wrapper.
-type AttrExpr struct {
-	Span
-	Attrs Attrs
-	Expr  Expr
 }
 
 // PathExpr is a variable, constant, function or constructor.

@@ -55,3 +55,25 @@ type Ident struct {
 	Span
 	Name string
 }
+
+// Is reports whether the token is this keyword or punctuation.
+func (t *Token) Is(text string) bool {
+	return t.Text == text && (t.Kind == PunctToken || t.Kind == IdentToken)
+}
+
+// IsIdent reports whether the token is an identifier or keyword.
+func (t *Token) IsIdent() bool { return t.Kind == IdentToken || t.Kind == RawIdentToken }
+
+// IsFragment reports whether the token is what a macro matched with this specifier.
+func (t *Token) IsFragment(specifier string) bool { return t.Kind == Fragment && t.Text == specifier }
+
+// IsDelimited reports whether the token is a group with visible delimiters.
+func (t *Token) IsDelimited() bool { return t.Kind == Parens || t.Kind == Brackets || t.Kind == Braces }
+
+// Unwrap removes any invisible groups that enclose all of the tokens.
+func Unwrap(tokens []Token) []Token {
+	for len(tokens) == 1 && tokens[0].Kind == Fragment {
+		tokens = tokens[0].Group.Tokens
+	}
+	return tokens
+}

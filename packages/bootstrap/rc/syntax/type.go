@@ -24,6 +24,11 @@ type Path struct {
 	Segments []Segment
 }
 
+// IsIdent reports whether the path is a single name without arguments.
+func (p *Path) IsIdent() bool {
+	return len(p.Segments) == 1 && p.Self == nil && !p.Global && p.Segments[0].Args == nil
+}
+
 // Segment is one name of a path.
 type Segment struct {
 	Ident
