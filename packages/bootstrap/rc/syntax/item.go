@@ -4,7 +4,7 @@ package syntax
 // Expansion edits the tree in place: later phases see no macro call and nothing that `cfg` disables.
 type Node interface{ Where() Span }
 
-// Attr is an inner or outer attribute, without any `unsafe(…)` around it.
+// Attr is an inner or outer attribute, without any `unsafe(…)` around it. The parser drops documentation.
 type Attr struct {
 	Span
 	Path *Path
@@ -19,7 +19,20 @@ type MacroCall struct {
 	Span
 	Path *Path
 	Args Token
+	Role Role
 }
+
+// Role is what a macro call stands for.
+type Role uint8
+
+// The roles. A call for statements is the Expr of an ExprStmt.
+const (
+	ExprRole Role = iota
+	PatRole
+	TypeRole
+	StmtsRole
+	ItemsRole
+)
 
 // Visibility is private, `pub`, or `pub` with a restriction.
 type Visibility struct {
@@ -36,6 +49,7 @@ type Item struct {
 	Name       Ident
 	Generics   Generics
 	Kind       ItemKind
+	Tokens     []Token // Its text, as input for attribute and derive macros. Expansion clears it.
 }
 
 // ItemKind is a pointer to one of the types named …Item, or to a MacroCall.

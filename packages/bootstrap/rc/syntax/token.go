@@ -31,6 +31,7 @@ const (
 	LifetimeToken
 	LiteralToken
 	PunctToken
+	DocComment // One block comment, or a run of line comments.
 	Parens
 	Brackets
 	Braces
@@ -48,7 +49,10 @@ type Token struct {
 }
 
 // Group is the content of a delimited token tree.
-type Group struct{ Tokens []Token }
+type Group struct {
+	Tokens []Token
+	Parsed Node // What a built-in macro has already made of a Fragment, which then has no tokens.
+}
 
 // Ident is a name with its hygiene. A tuple's field is named by its number.
 type Ident struct {
