@@ -115,6 +115,19 @@ func (t *Type) Contains(part *Type) bool {
 	return t == part
 }
 
+// Any reports whether t or any type inside it passes a test.
+func (t *Type) Any(test func(*Type) bool) bool {
+	if test(t) {
+		return true
+	}
+	for _, arg := range t.Args {
+		if arg.Any(test) {
+			return true
+		}
+	}
+	return false
+}
+
 // Flags returns the flags of all the types together.
 func (args Args) Flags() (flags Flags) {
 	for _, arg := range args {

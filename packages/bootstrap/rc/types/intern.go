@@ -191,5 +191,17 @@ func NewValue(t *Type, bits syntax.Uint128) *Type {
 // NewUsize returns a constant of type usize.
 func NewUsize(n uint64) *Type { return NewValue(Usize, syntax.Uint128{Lo: n}) }
 
+// Plus returns a constant that is greater by n, with wrapping.
+func (t *Type) Plus(n int) *Type {
+	switch t.Kind {
+	case Value:
+		return NewValue(t.Args[0], t.Bits.Add(syntax.Uint128{Hi: uint64(n >> 63), Lo: uint64(n)}))
+	case Unevaluated:
+		return Intern(Type{Kind: Unevaluated, Def: t.Def, Args: t.Args, Index: t.Index + n})
+	}
+	syntax.Fail(syntax.Span{}, "arithmetic on `%s` in a type is not supported", t)
+	return nil
+}
+
 // Implements returns the predicate `args[0]: trait<args[1:]>`.
 func Implements(trait *defs.Def, args ...*Type) Predicate { return Predicate{Def: trait, Args: args} }

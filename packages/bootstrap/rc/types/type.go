@@ -39,7 +39,7 @@ const (
 	IntVar      // Index
 	FloatVar    // Index
 	Value       // Bits, truncated to the size of Args[0], its type; for an enum, the discriminant
-	Unevaluated // Def: a Const, AnonConst or ConstBlock; Args
+	Unevaluated // Def: a Const, AnonConst or ConstBlock; Args; Index: an addend, for the end of a Pattern's range
 )
 
 // Flags say what occurs anywhere inside a type, so that most walks end at once.
