@@ -1,0 +1,147 @@
+// This file ends inference, and writes the final types and operators into the tree.
+
+package check
+
+import (
+	"slices"
+
+	"rc/items"
+	"rc/syntax"
+	"rc/thir"
+	"rc/types"
+)
+
+// finish keeps rustc's order: obligations, fallback, obligations, casts, obligations.
+func (b *body) finish(tree *thir.Body) {
+	b.infer.Solve()
+	b.fallback()
+	b.infer.Solve()
+	for _, cast := range b.casts {
+		b.finishCast(cast.operand, cast.to)
+	}
+	b.infer.Solve()
+	b.finishTree(tree)
+	for _, nested := range b.nested {
+		b.finishTree(nested)
+	}
+	tree.Nested, tree.Hidden = b.nested, b.infer.Hidden()
+}
+
+// fallback gives all undecided numbers and diverging expressions their default types at once.
+func (b *body) fallback() {
+	for _, v := range b.infer.Unbound() {
+		switch v.Kind {
+		case types.IntVar:
+			b.infer.Unify(v, types.I32)
+		case types.FloatVar:
+			b.infer.Unify(v, b.floatFallback(v))
+		}
+	}
+	diverged := types.Unit
+	if b.root.Crate.Edition >= 2024 {
+		diverged = types.NeverType
+	}
+	for _, v := range b.diverging {
+		if b.infer.Shallow(v).Kind == types.Var {
+			b.infer.Unify(v, diverged)
+		}
+	}
+}
+
+// floatFallback is f64, unless `f32: From<v>` is required.
+func (b *body) floatFallback(v *types.Type) *types.Type {
+	for _, pending := range b.infer.Pending() {
+		p := pending.Predicate
+		if p.Def != nil && p.Def.Lang == "From" && slices.Equal(b.infer.ResolveArgs(p.Args), types.Args{types.F32, v}) {
+			return types.F32
+		}
+	}
+	return types.F64
+}
+
+func (b *body) final(at syntax.Node, t *types.Type) *types.Type {
+	if t = b.infer.Resolve(t); t.Has(types.HasVar) {
+		syntax.Fail(at, "cannot infer the type `%s`", t)
+	}
+	return t
+}
+
+func (b *body) finishTree(tree *thir.Body) {
+	tree.Walk(thir.Visitor{Expr: b.finishExpr, Pat: b.finishPattern})
+	tree.Result = b.final(tree.Value, tree.Result)
+}
+
+func (b *body) finishPattern(p *thir.Pat) {
+	p.Type = b.final(p, p.Type)
+	if binding, ok := p.Kind.(*thir.BindingPat); ok {
+		binding.Variable.Type = b.final(p, binding.Variable.Type)
+	}
+}
+
+// finishExpr runs before the walk enters e, so the walk sees the nodes that replace this package's own.
+func (b *body) finishExpr(e *thir.Expr) {
+	e.Type = b.final(e, e.Type)
+	switch kind := e.Kind.(type) {
+	case *thir.Const:
+		kind.Value = b.final(e, kind.Value)
+	case *thir.Coerce:
+		if e.Type == types.NeverType {
+			*e = *kind.Operand
+			b.finishExpr(e)
+		}
+	case *operator:
+		e.Kind = b.finishOperator(kind)
+	case *overloadedPlace:
+		e.Kind = b.finishPlace(e, kind)
+	}
+}
+
+func (b *body) finishOperator(o *operator) thir.ExprKind {
+	operands := []*thir.Expr{o.left, o.right}
+	if o.right == nil {
+		operands = operands[:1]
+	}
+	if !slices.ContainsFunc(operands, func(e *thir.Expr) bool { return !b.final(e, e.Type).IsScalar() }) {
+		return o.builtin()
+	}
+	if o.assigns || o.compares() {
+		operands[0] = borrowed(o.left, o.assigns)
+	}
+	if o.compares() {
+		operands[1] = borrowed(o.right, false)
+	}
+	return &thir.Call{Callee: o.callee, Args: operands, Operator: true}
+}
+
+func (o *operator) builtin() thir.ExprKind {
+	switch literal, _ := o.left.Kind.(*thir.Literal); {
+	case o.assigns:
+		return &thir.AssignOp{Op: o.op, Left: o.left, Right: o.right}
+	case o.right != nil:
+		return &thir.Binary{Op: o.op, Left: o.left, Right: o.right}
+	case o.op == syntax.Neg && literal != nil:
+		return &thir.Literal{Lit: literal.Lit, Negated: true}
+	}
+	return &thir.Unary{Op: o.op, Operand: o.left}
+}
+
+// finishPlace gives `*deref(&base)` or `*index(&base, i)`, unless the index turned out to be the built-in one.
+func (b *body) finishPlace(e *thir.Expr, p *overloadedPlace) thir.ExprKind {
+	operands := []*thir.Expr{borrowed(p.base, p.mutable)}
+	if p.index != nil {
+		if isSequence(b.final(e, p.base.Type)) && b.final(e, p.index.Type) == types.Usize {
+			return &thir.Index{Base: p.base, Index: p.index}
+		}
+		operands = append(operands, p.index)
+	}
+	name, args := p.method(p.mutable)
+	call := &thir.Call{Callee: fnItem(e, items.Member(b.items.Lang(name), name), args), Args: operands, Operator: true}
+	return &thir.Deref{Operand: &thir.Expr{
+		Span: e.Span, Type: types.NewRef(e.Type, p.mutable), Kind: call, Implicit: e.Implicit,
+	}}
+}
+
+func borrowed(e *thir.Expr, mutable bool) *thir.Expr {
+	step := borrowing(types.NewRef(e.Type, mutable))
+	return &thir.Expr{Span: e.Span, Type: step.target, Kind: step.around(e), Implicit: true}
+}
