@@ -14,7 +14,7 @@ import (
 
 // into evaluates an expression into a place that holds no value, and that the expression cannot name.
 func (b *builder) into(dest *mir.Place, e *thir.Expr) {
-	e = simplified(e)
+	e = b.simplified(e)
 	switch k := e.Kind.(type) {
 	case *thir.Call:
 		b.call(dest, e, k)
@@ -53,19 +53,21 @@ func (b *builder) into(dest *mir.Place, e *thir.Expr) {
 func hasValue(t *types.Type) bool { return t != types.Unit && t != types.NeverType }
 
 // simplified removes the conversions of a value that need no code.
-func simplified(e *thir.Expr) *thir.Expr {
+func (b *builder) simplified(e *thir.Expr) *thir.Expr {
 	switch k := e.Kind.(type) {
 	case *thir.Borrow:
-		if deref, ok := k.Operand.Kind.(*thir.Deref); ok && deref.Operand.Type == e.Type {
-			return simplified(deref.Operand)
+		// `&*p` is p, unless a closure has captured only `*p`.
+		deref, ok := k.Operand.Kind.(*thir.Deref)
+		if ok && deref.Operand.Type == e.Type && (len(b.captures) == 0 || !isPlace(deref.Operand)) {
+			return b.simplified(deref.Operand)
 		}
 	case *thir.Cast:
 		if k.Operand.Type == e.Type {
-			return simplified(k.Operand)
+			return b.simplified(k.Operand)
 		}
 	case *thir.Coerce:
 		if k.Coercion == thir.NeverToAny {
-			return simplified(k.Operand)
+			return b.simplified(k.Operand)
 		}
 	}
 	return e
@@ -122,7 +124,7 @@ func (b *builder) fresh(e *thir.Expr) *mir.Place {
 
 // operand returns a value that must be used before anything is written, since it may be a variable.
 func (b *builder) operand(e *thir.Expr) mir.Operand {
-	inner := simplified(e)
+	inner := b.simplified(e)
 	switch {
 	case !hasValue(inner.Type):
 		b.into(b.nowhere, inner)
@@ -144,7 +146,7 @@ func (b *builder) pending(e *thir.Expr, disruptive bool) mir.Operand {
 		temp := b.fresh(e)
 		b.innermost().locals = append(b.innermost().locals, temp.Local)
 		return temp
-	case disruptive && isPlace(simplified(e)):
+	case disruptive && isPlace(b.simplified(e)):
 		return b.fresh(e)
 	}
 	return b.operand(e)
@@ -253,7 +255,7 @@ func (b *builder) call(dest *mir.Place, e *thir.Expr, k *thir.Call) {
 
 // argument is like pending, but returns a place only if the callee may overwrite it.
 func (b *builder) argument(e *thir.Expr, disruptive bool) mir.Operand {
-	inner := simplified(e)
+	inner := b.simplified(e)
 	switch {
 	case isPrimitive(e.Type) || !isPlace(inner) || !hasValue(inner.Type):
 		return b.pending(e, disruptive)
