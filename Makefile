@@ -5,7 +5,9 @@
 #   make reproduce            rebuild every package under other conditions, compare
 #   make clean reproduce      the same from nothing: what they need is rebuilt too
 #   make sign / make verify   vote for all new images with one signature (set CAIRN_PERSON) / count the votes
-#   make test                 the tests;  make test-slow: the suites that take minutes;  make quick: seconds, while you edit
+#   make test                 the tests of cairn itself; installs nothing.  make quick: seconds, while you edit
+#   make lint test-slow test-images   the linters, and the tests with other programs and real images (tests/README.md)
+#   make test-deps            install what the tests and linters use
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/releasing.md)
 #   make bench                time cairn beside Docker and Buildah, and write docs/performance.md
@@ -22,7 +24,8 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify test test-slow check quick dist release bench clean tool builder remote
+.PHONY: all build reproduce sign verify dist release bench clean tool builder remote
+.PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
 all: build
@@ -75,10 +78,19 @@ verify: tool
 	$(CAIRN) verify $(CAIRN_FLAGS)
 
 test check:
-	tests/run --fast
+	tests/run --fast $(TEST_FLAGS)
 
 test-slow:
-	tests/run --slow
+	tests/run --slow $(TEST_FLAGS)
+
+test-images:
+	tests/run --images $(TEST_FLAGS)
+
+lint:
+	tests/run --lint $(TEST_FLAGS)
+
+test-deps:
+	tools/test-deps $(SUITES)
 
 quick:
 	cargo fmt --all --check

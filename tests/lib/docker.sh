@@ -6,14 +6,14 @@ start_docker() {
     local client
     mkdir -p "$1/bin"
     # The client that belongs to Debian's daemon; another one may come first in PATH.
-    client=$(dpkg -L docker.io docker-cli 2>/dev/null | grep -x '/usr/bin/docker') || client=$(command -v docker)
+    client=$(PATH=/usr/bin:$PATH command -v docker)
     ln -s "$client" "$1/bin/docker"
     export PATH=$1/bin:$PATH DOCKER_HOST=unix://$1/socket
     dockerd --iptables=false --ip6tables=false --bridge=none --data-root "$1/data" --exec-root "$1/exec" \
         --pidfile "$1/pid" -H "$DOCKER_HOST" >"$1/log" 2>&1 &
     # shellcheck disable=SC2034 # whoever starts it ends it
     daemon=$!
-    for _ in $(seq 100); do docker version >/dev/null 2>&1 && return; sleep 0.2; done
+    for _ in $(seq 600); do docker version >/dev/null 2>&1 && return; sleep 0.2; done
     tail -n 5 "$1/log"
     return 1
 }

@@ -41,7 +41,8 @@ class Witnesses(unittest.TestCase):
                 self.assertEqual(out.read_bytes(), seed, result.stderr)
                 agreed.append(name)
         print(f"\nseed reproduced in {len(agreed)} ways: {', '.join(agreed)}", file=sys.stderr)
-        print(f"not run: {', '.join(missing) or 'none'} (commands: python3 witnesses.py)", file=sys.stderr)
+        if missing:
+            print(f"not run: {', '.join(missing)} (commands: python3 witnesses.py)", file=sys.stderr)
         self.assertGreaterEqual(len(agreed), 12)
 
 

@@ -1,13 +1,15 @@
 """The image of a stage, unpacked and entered without cairn.
 
-The image is out/bootstrap-stage1.tgz (or $STAGE1_IMAGE; 3 for stage 3), as `make` exports it. Where it
-has not been built, or the caller may not enter it, the program ends with 77, "skipped".
+The image is out/bootstrap-stage1.tgz (or $STAGE1_IMAGE; 3 for stage 3), as `make` exports it, or else the
+one in the store of $CAIRN. Where it has not been built, or the caller may not enter it, the program
+ends with 77, "skipped".
 """
 
 import contextlib
 import json
 import os
 import pathlib
+import subprocess
 import sys
 import tarfile
 import tempfile
@@ -43,11 +45,15 @@ def unpacked(stage=1):
     """The image in a folder that is gone afterwards."""
     name = f"bootstrap-stage{stage}.tgz"
     image = pathlib.Path(os.environ.get(f"STAGE{stage}_IMAGE".replace("-", "_").upper(), OUT / name))
-    if not image.exists():
-        skip(f"{image} is not there: build it with `make out/{name}`")
+    cairn, package = os.environ.get("CAIRN"), f"bootstrap/stage{stage}"
+    if not image.exists() and (not cairn or subprocess.check_output([cairn, "build", "-q", "--dry-run", package])):
+        skip(f"the store lacks images: make out/{name}")
     if os.geteuid():
         skip("entering an image without cairn needs root")
-    with tempfile.TemporaryDirectory() as root:
+    with tempfile.TemporaryDirectory() as root, tempfile.TemporaryDirectory() as exported:
+        if not image.exists():
+            image = pathlib.Path(exported, name)
+            subprocess.run([cairn, "export", "-q", package, image], check=True)
         unpack(image, root)
         yield pathlib.Path(root)
 

@@ -33,5 +33,5 @@ for level in -O0 -O1 -O2 -O3 -Os '-O2 -static'; do
 	done
 done
 rm -f program compiler.out program.out new.cc
-echo "$ran programs, $failed failed"
+echo "$((ran - failed)) passed, $failed failed"
 test $failed = 0

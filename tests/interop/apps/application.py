@@ -65,8 +65,7 @@ class ApplicationTest(unittest.TestCase):
 
     def require(self, condition: object, what: str) -> None:
         if not condition:
-            print(f"\nnot run: {self.id()} needs {what}", flush=True)
-            self.skipTest(what)
+            self.skipTest(f"needs {what}")
 
 
 def free_port() -> int:
@@ -75,7 +74,7 @@ def free_port() -> int:
 
 
 def wait_for(port: int) -> None:
-    for _ in range(200):
+    for _ in range(1200):
         with socket.socket() as client:
             if client.connect_ex(("127.0.0.1", port)) == 0:
                 return

@@ -18,7 +18,7 @@ REGISTRY
     registry=$!
     as ada "$cairn" --quiet export "$package" "$work/image.tgz" >/dev/null
     remote=localhost:$port/cairn/$package
-    for _ in $(seq 50); do
+    for _ in $(seq 300); do
         skopeo copy -q --insecure-policy --preserve-digests --dest-tls-verify=false \
             "oci-archive:$work/image.tgz" "docker://$remote:pushed" 2>"$work/push.log" && break
         sleep 0.2
@@ -50,11 +50,11 @@ podman_pull() {
 }
 
 # in-toto as PyPI has it. The layout is signed by its user, here dan.
-in_toto_home=${CAIRN_IN_TOTO:-$here/out/in-toto}
+in_toto_home=${CAIRN_IN_TOTO:-$here/out/test-tools/interop-trust/pip}
 in_toto() {
     local dir manifest=$work/manifest name=${package/\//-}
     export_policy || return
-    dir=$out/in-toto/$name
+    dir=$out/test-tools/interop-trust/pip/$name
     rm -rf "$manifest" && mkdir "$manifest"
     cp "$work/home/ada/store/blobs/sha256/${digest#sha256:}" "$manifest/manifest.json"
     local key

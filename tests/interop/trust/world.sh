@@ -9,7 +9,7 @@ passed=0 failed=0
 trap 'for p in "$work"/home/*; do GNUPGHOME=$p/gnupg gpgconf --kill all 2>/dev/null; done; [ -n "${registry-}" ] && kill "$registry" 2>/dev/null; rm -rf "$work"' EXIT
 
 tree=$work/tree
-port=$((20000 + RANDOM % 20000))
+port=$((20000 + RANDOM % 10000))
 mkdir -p "$tree/packages" "$tree/digests"
 [ -e "$here/mirrors.tsv" ] && cp "$here/mirrors.tsv" "$tree/"
 

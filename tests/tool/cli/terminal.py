@@ -33,9 +33,9 @@ def main(cairn: str) -> None:
         sys.exit(f"no progress is shown: {built!r}")
     # The view moves four times a second: three seconds are enough to see it.
     os.write(terminal, b"for i in 1 2 3; do echo line $i; sleep 1; done; echo en''d\n")
-    shown = read(terminal, b"\nend", 20)
+    shown = read(terminal, b"\nend", 120)
     os.write(terminal, b"exit 7\n")
-    rest = read(terminal, b"never", 5)
+    rest = read(terminal, b"never", 60)
     status = os.waitstatus_to_exitcode(os.waitpid(process, 0)[1])
     for line in (b"line 1\r\n", b"line 2\r\n", b"line 3\r\n"):
         if line not in shown:

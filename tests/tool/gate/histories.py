@@ -1,6 +1,6 @@
 """Plays random histories with the real cairn, gpg and skopeo, and compares them with a model.
 
-    python3 tests/tool/gate/histories.py [FIRST_SEED [COUNT]]
+    PYTHONPATH=tests/lib python3 tests/tool/gate/histories.py [FIRST_SEED [COUNT]]
 
 A seed decides the steps and which are killed. Ranges of seeds are independent, so they can run side by side.
 Long ranges cost less for each history (memo.py), and so does TMPDIR=/dev/shm.

@@ -9,6 +9,7 @@ import subprocess
 import time
 import unittest
 
+from programs import need
 from world import BASE, HOST, TOP, World, run, signed
 
 
@@ -125,7 +126,7 @@ class Push(unittest.TestCase):
         host, storage = f"127.0.0.1:{address[1]}", {"filesystem": {"rootdirectory": f"{world.root}/registry"}}
         settings = world.root / "registry.yml"
         settings.write_text(json.dumps({"version": "0.1", "storage": storage, "http": {"addr": host}}))
-        command = ["docker-registry", "serve", settings]
+        command = [need("docker-registry"), "serve", settings]
         server = subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.STDOUT)
         self.addCleanup(server.wait)
         self.addCleanup(server.kill)
@@ -139,7 +140,7 @@ class Push(unittest.TestCase):
     def test_a_tag_whose_platform_cannot_be_read_is_left_alone(self) -> None:
         world = World()
         host = self.registry(world)
-        inspect = ["skopeo", "inspect", "--raw", "--tls-verify=false", f"docker://{host}/team/core-base:1"]
+        inspect = [need("skopeo"), "inspect", "--raw", "--tls-verify=false", f"docker://{host}/team/core-base:1"]
         world.cairn("ada", "push", "--flat", f"http://{host}/team", BASE)
         before = run(*inspect).stdout
         config = json.loads(before)["config"]["digest"][7:]

@@ -6,7 +6,9 @@ import shutil
 import time
 import unittest
 
-from world import BASE, CAIRN, TOP, World, published, run, serve, signed
+from programs import static_busybox
+from webserver import serve
+from world import BASE, CAIRN, TOP, World, published, run, signed
 
 
 def unsigned() -> World:
@@ -45,7 +47,7 @@ class Origins(unittest.TestCase):
         world = World(signed())
         stage = 'FROM scratch AS build\nCOPY busybox /\nRUN ["/busybox", "sh", "-c", "/busybox nproc >/count"]\n'
         world.define("core/count", "1", stage, "COPY --from=build /count /\n")
-        shutil.copy(shutil.which("busybox"), world.recipe("core/count").parent)
+        shutil.copy(static_busybox(), world.recipe("core/count").parent)
         world.cairn("ada", "build", "--cpus=2", "--update", "count")
         world.vouch("count")
         world.snapshot()

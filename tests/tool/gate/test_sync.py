@@ -5,6 +5,7 @@ import re
 import unittest
 from pathlib import Path
 
+from programs import need
 from world import BASE, CAIRN, TOP, World, run, signed
 
 
@@ -44,7 +45,7 @@ class Sync(unittest.TestCase):
         world.release(BASE, "2")
         images = {world.recorded(name)[7:]: name for name in (BASE, TOP)}
         disk, log, checked = Disk(files=set(world.site.rglob("*"))), world.root / "calls", 0
-        strace = ["strace", "-yz", "-o", log, "-e", "trace=write,fsync,/^(rename|mkdir)"]
+        strace = [need("strace"), "-yz", "-o", log, "-e", "trace=write,fsync,/^(rename|mkdir)"]
         ended = run(*strace, CAIRN, "--tree", world.tree, "--home", world.root / "ada", "publish", world.site)
         self.assertEqual(ended.returncode, 0, ended.stderr)
         for line in log.read_text().splitlines():

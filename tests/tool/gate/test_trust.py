@@ -4,12 +4,14 @@ import shutil
 import time
 import unittest
 
+from programs import need
 from world import BASE, CHECKOUT, TOP, World, run, signed
 
 
 def second_verifier(world: World, name: str, version: str = "1") -> str:
     (said,) = world.verify(name)
     question = [name, version, said["definition"], said["image"], "linux/amd64", int(time.time())]
+    need("gpgv")
     return run("python3", CHECKOUT / "plain/verify.py", world.tree, *question).stdout
 
 

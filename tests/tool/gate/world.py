@@ -2,24 +2,22 @@
 
 import atexit
 import functools
-import glob
 import hashlib
-import http.server
 import json
 import os
 import shutil
 import subprocess
 import tempfile
-import threading
-from collections.abc import Callable
 from pathlib import Path
+
+from programs import need, shifted_clock
+from webserver import read_published, serve
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
 WORK = Path(tempfile.mkdtemp(prefix="gate."))
 ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg")}
 BASE, TOP = "core/base", "core/top"
-FAKETIME = {"LD_PRELOAD": glob.glob("/usr/lib/*/faketime/libfaketime.so.1")[0], "NO_FAKE_STAT": "1"}
 POLICY = """version = 1
 repository = "images.example"
 algorithms = { openpgp = ["ed25519"], ssh = ["ssh-ed25519"], hashes = ["sha512"], rsa-minimum-bits = 3072 }
@@ -31,7 +29,8 @@ groups.default = { maintainers = 1, reviewers = 1, reproducers = 2 }
 
 @atexit.register
 def clean_up() -> None:
-    subprocess.run(["gpgconf", "--kill", "all"], env=ENVIRONMENT, check=False)
+    if shutil.which("gpgconf"):
+        subprocess.run(["gpgconf", "--kill", "all"], env=ENVIRONMENT, check=False)
     shutil.rmtree(WORK)
 
 
@@ -40,43 +39,8 @@ def run(*command: object, **variables: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(words, env=ENVIRONMENT | variables, capture_output=True, text=True, check=False)
 
 
-def serve(answer: Callable[[str], bytes | None]) -> str:
-    """Starts a server that sends the headers of a registry. Returns HOST:PORT."""
-
-    class Handler(http.server.BaseHTTPRequestHandler):
-        def log_message(self, *_: object) -> None:
-            pass
-
-        def handle(self) -> None:
-            try:
-                # Clients try TLS first.
-                if self.rfile.peek(1)[:1] in (b"G", b"H"):
-                    super().handle()
-                else:
-                    self.wfile.write(b"HTTP/1.0 400 Bad Request\r\n\r\n")
-            except ConnectionError:
-                pass
-
-        def do_GET(self) -> None:
-            body = answer(self.path)
-            self.send_response(404 if body is None else 200)
-            self.send_header("Content-Type", "application/vnd.oci.image.manifest.v1+json")
-            self.send_header("X-Registry-Supports-Signatures", "1")
-            self.send_header("Content-Length", str(len(body or b"")))
-            self.end_headers()
-            if self.command == "GET":
-                self.wfile.write(body or b"")
-
-        do_HEAD = do_GET
-
-    server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    return f"127.0.0.1:{server.server_port}"
-
-
 def published(path: str) -> bytes | None:
-    file = World.site / ("v2/index.json" if path == "/v2/" else path[1:])
-    return file.read_bytes() if file.is_file() else None
+    return read_published(World.site, path)
 
 
 HOST = serve(published)
@@ -102,7 +66,7 @@ class World:
         """Runs cairn `self.days` from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
         clock = {}
         if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
-            clock = FAKETIME | {"FAKETIME": f"+{self.days}d"}
+            clock = shifted_clock(self.days)
         killer = ["timeout", "--signal=KILL", f"{kill_after:.4f}"] if kill_after else []
         return run(*killer, CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
 
@@ -182,12 +146,13 @@ class World:
     def skopeo_takes(self, reference: str) -> bool:
         policy = ["--policy", self.export / "policy-with-keys.json", "--registries.d", WORK / "none"]
         copy = ["copy", "--src-tls-verify=false", f"docker://{HOST}/{reference}", f"dir:{self.root}/copy"]
-        return run("skopeo", *policy, *copy).returncode == 0
+        return run(need("skopeo"), *policy, *copy).returncode == 0
 
 
 @functools.cache
 def signed() -> Path:
     """A saved world in which both packages are trusted and published."""
+    need("gpg")
     world = World()
     (WORK / "gnupg").mkdir(mode=0o700)
     roles = [f"--role={role}" for role in ("maintainer", "reviewer", "reproducer", "root")]

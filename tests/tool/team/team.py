@@ -7,7 +7,7 @@ The year lies in the past, because skopeo's clock cannot be shifted and it refus
 import atexit
 import collections
 import functools
-import glob
+import html
 import json
 import os
 import re
@@ -18,12 +18,16 @@ import tempfile
 import time
 from pathlib import Path
 
+from programs import FAKETIME, need, shifted_clock
+from webserver import read_published, serve
+
 CHECKOUT = Path(__file__).resolve().parents[3]
 CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
 WORK = Path(tempfile.mkdtemp(prefix="team."))
 WORLD = WORK / "world"
 SITE = WORLD / "site"
-DAYS_AGO = 420
+# Without libfaketime, only the first day can be played.
+DAYS_AGO = 420 if FAKETIME else 0
 PALLET = "pallet/app"
 # Each package's lines after its own file. core/docs uses core/ssl in a stage that leaves no trace of it.
 PACKAGES = {
@@ -62,13 +66,17 @@ def start_server(port: int, *command: object) -> None:
     raise AssertionError(f"{command} did not start")
 
 
-def start_nginx() -> None:
-    """With the lines that docs/publishing.md shows."""
+def start_web_server() -> None:
+    """nginx with the lines that docs/publishing.md shows, or else a server of our own."""
+    if not shutil.which("nginx"):
+        print("\nnot run: the manual's web server configuration: needs nginx", flush=True)
+        serve(functools.partial(read_published, SITE), PORT)
+        return
     lines = re.search(r"```nginx\n(.*?)```", (CHECKOUT / "docs/publishing.md").read_text(), re.DOTALL)[1]
     (WORK / "registry.conf").write_text(lines.replace("/srv/cairn", str(SITE)))
     frame = (CHECKOUT / "tests/interop/publish/nginx.conf").read_text().replace("ROOT/published", str(SITE))
     (WORK / "nginx.conf").write_text(frame.replace("ROOT", str(WORK)).replace("PORT", str(PORT)))
-    start_server(PORT, "/usr/sbin/nginx", "-c", WORK / "nginx.conf", "-g", "daemon off; master_process off;")
+    start_server(PORT, "nginx", "-e", "stderr", "-c", WORK / "nginx.conf", "-g", "daemon off; master_process off;")
 
 
 def install_programs() -> None:
@@ -102,8 +110,7 @@ class Team:
         environment = {"PATH": f"{WORK}/bin:{os.environ['PATH']}", "HOME": str(WORK / who), "EMAIL": "a@example.org"}
         environment |= {"CAIRN_HOME": str(WORLD / f"{who}.store"), "GIT_AUTHOR_NAME": who, "GIT_COMMITTER_NAME": who}
         if not real_time:
-            library = glob.glob("/usr/lib/*/faketime/libfaketime.so.1")[0]
-            environment |= {"LD_PRELOAD": library, "FAKETIME": f"{self.day - DAYS_AGO:+}d", "NO_FAKE_STAT": "1"}
+            environment |= shifted_clock(self.day - DAYS_AGO)
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         ended = subprocess.run(["sh", "-c", line], cwd=WORLD / who, env=environment, text=True, check=False, **streams)
         assert status in (None, ended.returncode), f"day {self.day}, {who}$ {line}: {ended.returncode}\n{ended.stdout}"
@@ -177,18 +184,25 @@ class Team:
         self.pull("ada")
         return self.run("ada", f"cairn publish {SITE}")
 
+    def page_commands(self) -> list[str]:
+        """What the pallet's page tells people to type: with Docker, with Podman, and to build it from source."""
+        page = (SITE / PALLET / "index.html").read_text()
+        return [html.unescape(block) for block in re.findall("<pre><code>((?:cairn|git).*?)</code>", page, re.DOTALL)]
+
     def verdict(self, image: str = PALLET, who: str = "uma") -> str:
         """What a stranger is told."""
         said = self.run(who, f"cairn verify --json {HOST}/{image} --root {self.fingerprint}", None)
         return match[1] if (match := re.search(r'"verdict":"(\w+)"', said)) else said
 
     def second_verifier(self, tree: Path = SITE) -> str:
+        need("gpgv")
         said = json.loads(re.search("{.*", self.run("ada", f"cairn verify --json {PALLET}", None))[0])
         question = f"{PALLET} 1 {said['definition']} {said['image']} linux/amd64 $(date +%s)"
         return self.run("uma", f"python3 {CHECKOUT}/plain/verify.py {tree} {question}", None)
 
     def skopeo_takes(self, image: str = PALLET) -> bool:
         """By a policy that the stranger exports now."""
+        need("skopeo")
         self.run("uma", f"cairn policy export policy --from {HOST} --root {self.fingerprint}")
         copy = f"--registries.d none copy --quiet --src-tls-verify=false docker://{HOST}/{image} dir:copy"
         said = self.run("uma", f"skopeo --policy policy/policy.json {copy}", None, real_time=True)
@@ -199,7 +213,7 @@ class Team:
 @functools.cache
 def first_day() -> Path:
     install_programs()
-    start_nginx()
+    start_web_server()
     team = Team(founded=False)
     team.gpg_key("ada")
     team.gpg_key("bob", "cert")

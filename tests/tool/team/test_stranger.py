@@ -1,13 +1,13 @@
 """Somebody who has only an address and a fingerprint, or an installed release."""
 
 import gzip
-import html
 import re
 import shutil
 import tarfile
 import unittest
 from pathlib import Path
 
+from programs import need
 from team import (
     CAIRN,
     CHECKOUT,
@@ -77,20 +77,18 @@ class Site(unittest.TestCase):
         team.publish()
         page = (SITE / PALLET / "index.html").read_text()
         self.assertIn("A &lt;b&gt; team", page)
-        blocks = re.findall("<pre><code>((?:cairn|git).*?)</code>", page, re.DOTALL)
-        docker, podman, source = map(html.unescape, blocks)
-        # tests/interop/publish has the real Docker.
+        docker, _, source = team.page_commands()
+        # tests/interop/publish has the real Docker, and tests/interop/guides has Podman.
         said = team.run("uma", f'docker() {{ echo "$@"; }}; {docker}')
         self.assertIn(f"pull {HOST}/{PALLET}@{team.image()}\n", said)
-        private = f"env -u LD_PRELOAD podman --root {WORK}/podman --runroot {WORK}/run --storage-driver vfs"
-        team.run("uma", f'podman() {{ {private} "$@"; }}; {podman}')
         self.assertIn(team.image(), team.run("uma", source))
 
     def test_pushed_images_are_checked_the_same_way(self) -> None:
+        need("skopeo")
         team, port = Team(), free_port()
         storage = f"storage: {{filesystem: {{rootdirectory: {WORK}/registry}}}}"
         (WORK / "registry.yml").write_text(f'version: 0.1\n{storage}\nhttp: {{addr: "127.0.0.1:{port}"}}\n')
-        start_server(port, "docker-registry", "serve", WORK / "registry.yml")
+        start_server(port, need("docker-registry"), "serve", WORK / "registry.yml")
         for path, name, option in ("nested", PALLET, ""), ("flat", "pallet-app", "--flat"):
             push, image = f"cairn push {option} http://127.0.0.1:{port}/{path} app", f"127.0.0.1:{port}/{path}/{name}"
             team.run("ada", push)
