@@ -20,6 +20,12 @@ func Walk(node Node, enter func(Node) bool) {
 // Children visits the direct children of a node. It leaves out attributes, visibilities, imports and macros' paths.
 func (f Visitor) Children(node Node) { f.operatorChildren(node) }
 
+// Generics visits an item's parameters and where-clauses.
+func (f Visitor) Generics(generics *Generics) {
+	visit(f, generics.Params...)
+	visit(f, generics.Where...)
+}
+
 func (f Visitor) slot(node *Node) {
 	if *node != nil {
 		*node = f(*node)
@@ -267,8 +273,7 @@ func (f Visitor) patChildren(node Node) {
 func (f Visitor) itemChildren(node Node) {
 	switch n := node.(type) {
 	case *Item:
-		visit(f, n.Generics.Params...)
-		visit(f, n.Generics.Where...)
+		f.Generics(&n.Generics)
 		f.kindChildren(n.Kind)
 	case *Variant:
 		visit(f, n.Fields...)

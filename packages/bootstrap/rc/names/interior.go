@@ -1,0 +1,216 @@
+// The inside of items. One walk in source order expands the macros there, and defines what has no name in a module:
+// generic parameters, fields, closures, anonymous constants and `impl Trait`.
+
+package names
+
+import (
+	"slices"
+
+	"rc/defs"
+	"rc/expand"
+	"rc/syntax"
+)
+
+type interior struct {
+	*Resolver
+	visitor  syntax.Visitor
+	at       place
+	inParams *defs.Def // The function in whose parameter list the walk is.
+}
+
+// sibling is what the definitions have in common that ordinals tell apart.
+type sibling struct {
+	parent *defs.Def
+	label  string
+}
+
+func (r *Resolver) newInterior() *interior {
+	w := &interior{Resolver: r}
+	w.visitor = w.node
+	return w
+}
+
+// add gives a definition its place in the crate's order.
+func (c *crate) add(def *defs.Def) {
+	if c.Defs = append(c.Defs, def); def.Kind != defs.Field {
+		key := sibling{def.Parent, def.Label()}
+		def.Ordinal = c.ordinals[key]
+		c.ordinals[key]++
+	}
+}
+
+func adopt(list *[]*defs.Def, def *defs.Def) { def.Index, *list = len(*list), append(*list, def) }
+
+func (w *interior) define(kind defs.Kind, name string, node syntax.Node) *defs.Def {
+	def := w.newDef(kind, name, node, w.at.owner)
+	w.at.module.crate.add(def)
+	return def
+}
+
+// stmts walks collected slots, and appends the nodes that are left of them.
+func (w *interior) stmts(out []syntax.Stmt, slots []*slot) []syntax.Stmt {
+	outer := w.at
+	for _, s := range slots {
+		w.at = s.at
+		switch node := s.node.(type) {
+		case nil:
+			out = w.stmts(out, s.contents)
+		case *syntax.Item:
+			w.item(s, node)
+			out = append(out, node)
+		default:
+			out = append(out, w.node(node))
+		}
+	}
+	w.at = outer
+	return out
+}
+
+func (w *interior) items(slots []*slot) []*syntax.Item {
+	stmts := w.stmts(nil, slots)
+	items := make([]*syntax.Item, len(stmts))
+	for i, stmt := range stmts {
+		items[i] = stmt.(*syntax.Item)
+	}
+	return items
+}
+
+func (w *interior) item(s *slot, item *syntax.Item) {
+	if s.def != nil {
+		if w.at.module.crate.add(s.def); w.at.isMember {
+			adopt(&w.at.owner.Children, s.def)
+		}
+		w.at.owner, w.at.isMember, w.at.foreign, w.at.helpers = s.def, false, nil, nil
+		w.attrValues(item.Attrs)
+	}
+	switch kind := item.Kind.(type) {
+	case *syntax.ModItem:
+		kind.Items = w.items(s.contents)
+	case *syntax.ForeignItem:
+		kind.Items = w.items(s.contents)
+	case *syntax.TraitItem:
+		adopt(&s.def.Params, w.define(defs.TypeParam, "Self", item))
+		kind.Items = w.members(item, kind.Items)
+	case *syntax.ImplItem:
+		kind.Items = w.members(item, kind.Items)
+	case *syntax.FnItem:
+		w.function(item, kind)
+	default:
+		w.visitor.Children(item)
+	}
+}
+
+// attrValues expands the macros in attributes such as `#[link_name = concat!(…)]`.
+func (w *interior) attrValues(attrs syntax.Attrs) {
+	for _, attr := range attrs {
+		if len(attr.Args) < 2 || len(syntax.Unwrap(attr.Args[1:])) == 1 {
+			continue
+		}
+		at := w.at
+		if value, ok := w.expandNode(syntax.NewParser(attr.Args[1:], attr.Span, nil).Expr(), &at).(*syntax.LitExpr); ok {
+			attr.Args = syntax.LexAt("= "+syntax.Quote(value.Text), attr.Span)
+		}
+	}
+}
+
+func (w *interior) members(parent *syntax.Item, items []*syntax.Item) []*syntax.Item {
+	w.visitor.Children(parent)
+	w.at.isMember = true
+	return w.items(w.collect(nodes(items), w.at))
+}
+
+func (w *interior) function(item *syntax.Item, fn *syntax.FnItem) {
+	w.visitor.Generics(&item.Generics)
+	outer := w.inParams
+	w.inParams = w.at.owner
+	for _, param := range fn.Params {
+		param.Pat, param.Type = w.node(param.Pat), w.node(param.Type)
+	}
+	w.inParams = outer
+	if fn.Result = w.node(fn.Result); fn.Body != nil {
+		w.block(fn.Body)
+	}
+}
+
+func (w *interior) node(node syntax.Node) syntax.Node {
+	owner := w.at.owner
+	switch node := node.(type) {
+	case *syntax.Item:
+		return node // It has a slot of its own.
+	case *syntax.MacroCall:
+		outer := w.at.expansion
+		output := w.node(w.expandNode(node, &w.at))
+		w.at.expansion = outer
+		return output
+	case *expand.Format:
+		return w.node(node.Lower())
+	case *syntax.Block:
+		w.block(node)
+		return node
+	case *syntax.GenericParam:
+		w.genericParam(node)
+	case *syntax.Variant:
+		w.at.owner = w.defOf[node]
+		w.at.module.crate.add(w.at.owner)
+		adopt(&owner.Children, w.at.owner)
+	case *syntax.Field:
+		w.at.owner = w.field(node)
+	case *syntax.ImplType:
+		if owner == w.inParams {
+			adopt(&owner.Params, w.define(defs.TypeParam, "", node))
+		} else {
+			w.at.owner = w.define(defs.Opaque, "", node)
+		}
+	case *syntax.ClosureExpr:
+		w.at.owner = w.define(defs.Closure, "", node)
+	case *syntax.ConstBlockExpr:
+		w.at.owner = w.define(defs.ConstBlock, "", node)
+	case *syntax.AnonConst:
+		w.at.owner = w.define(defs.AnonConst, "", node)
+	}
+	w.visitor.Children(node)
+	w.at.owner = owner
+	return node
+}
+
+func (w *interior) genericParam(param *syntax.GenericParam) {
+	if param.Kind == syntax.LifetimeParam {
+		return
+	}
+	def := w.define(defs.TypeParam, param.Name.Name, param)
+	if def.Attrs = param.Attrs; param.Kind == syntax.ConstParam {
+		def.Kind = defs.ConstParam
+	}
+	adopt(&def.Parent.Params, def)
+}
+
+func (w *interior) field(field *syntax.Field) *defs.Def {
+	def := w.define(defs.Field, field.Name.Name, field)
+	if def.Attrs = field.Attrs; def.Parent.Kind != defs.Variant {
+		def.VisibleIn = w.visibility(field.Visibility, w.at.module)
+	}
+	adopt(&def.Parent.Children, def)
+	return def
+}
+
+func isItem(stmt syntax.Stmt) bool {
+	_, ok := stmt.(*syntax.Item)
+	return ok
+}
+
+func (w *interior) block(block *syntax.Block) {
+	if !slices.ContainsFunc(block.Stmts, func(s syntax.Stmt) bool { return isItem(s) || syntax.StmtMacro(s) != nil }) {
+		w.visitor.Children(block)
+		return
+	}
+	if block.Tail != nil {
+		block.Stmts, block.Tail = append(block.Stmts, &syntax.ExprStmt{Expr: block.Tail}), nil
+	}
+	inside := w.at
+	inside.module, inside.directory = w.at.childModule(), &directory{path: w.at.directory.path}
+	inside.module.isBlock = true
+	block.SetStmts(w.stmts(block.Stmts[:0], w.collect(block.Stmts, inside, inside.module)))
+	if slices.ContainsFunc(block.Stmts, isItem) {
+		w.blocks[block] = inside.module
+	}
+}
