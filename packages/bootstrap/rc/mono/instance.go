@@ -130,8 +130,6 @@ func tracksCaller(def *defs.Def) bool { return def.Attrs.Has("track_caller") }
 func (p *Program) builtin(method *defs.Def, args types.Args) *Instance {
 	self, trait := args[0], method.Parent.Lang
 	switch {
-	case items.HasValue(method):
-		return p.intern(Instance{Kind: Item, Def: method, Args: args})
 	case trait == "clone":
 		return p.shim(cloneShim, method, args)
 	case trait == "fn_ptr_trait":

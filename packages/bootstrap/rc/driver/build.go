@@ -1,0 +1,161 @@
+// From a crate to an executable.
+
+package driver
+
+import (
+	"errors"
+	"hash/crc32"
+	"runtime"
+	"slices"
+	"sync"
+
+	"rc/defs"
+	"rc/llvm"
+	"rc/syntax"
+)
+
+// Generate writes the LLVM IR of a program. It also returns the functions that became traps.
+func (s *Session) Generate(crate *defs.Crate) (program *llvm.Program, traps []Failure, err error) {
+	if cause := Guard(func() { program = s.Generator.Program(s.mainOf(crate), s.rootsOf(crate)) }); cause != nil {
+		return nil, nil, errors.New(newFailure(crate.Name, crate.Root, cause).String())
+	}
+	for _, symbol := range program.Symbols {
+		switch {
+		case symbol.Failure == nil:
+		case symbol.Static != nil: // Reading a static cannot trap.
+			err = errors.Join(err, errors.New(newFailure(symbol.Static.String(), symbol.Static, symbol.Failure).String()))
+		default:
+			traps = append(traps, newFailure(symbol.Instance.String(), symbol.Instance.Def, symbol.Failure))
+		}
+	}
+	return program, traps, err
+}
+
+func (s *Session) mainOf(crate *defs.Crate) *llvm.Symbol {
+	if s.Test {
+		return s.Generator.TestMain(Tests(crate))
+	}
+	if crate.Root.Attrs.Has("no_main") {
+		return nil
+	}
+	main := s.Loader.Names.Main(crate)
+	if main == nil || main.Kind != defs.Fn {
+		syntax.Fail(crate.Root, "there is no function `main`, and rc builds only programs")
+	}
+	return s.Generator.Main(main)
+}
+
+// Tests lists a crate's #[test] functions, except those that are ignored.
+func Tests(crate *defs.Crate) (tests []*defs.Def) {
+	for _, def := range crate.Defs {
+		if def.Kind == defs.Fn && def.Attrs.Has("test") && !def.Attrs.Has("ignore") {
+			tests = append(tests, def)
+		}
+	}
+	return tests
+}
+
+// rootsOf lists the exported items of a crate and of all that it depends on.
+func (s *Session) rootsOf(program *defs.Crate) (roots []*defs.Def) {
+	seen := map[*defs.Crate]bool{}
+	for pending := []*defs.Crate{program}; len(pending) > 0; pending = pending[1:] {
+		if crate := pending[0]; !seen[crate] {
+			if _, known := s.roots[crate]; !known {
+				s.roots[crate] = s.Generator.Roots(crate)
+			}
+			seen[crate], roots, pending = true, append(roots, s.roots[crate]...), append(pending, crate.Deps...)
+		}
+	}
+	return roots
+}
+
+// Build compiles a program in shards, several at a time, and links it.
+func (t *Tools) Build(program *llvm.Program, output string) error {
+	shards := shard(program.Symbols)
+	objects, failures := make([]string, len(shards)), make([]error, len(shards))
+	running := make(chan struct{}, runtime.GOMAXPROCS(0))
+	var all sync.WaitGroup
+	for i, symbols := range shards {
+		running <- struct{}{}
+		all.Add(1)
+		go func() {
+			defer all.Done()
+			objects[i], failures[i] = t.compile(symbols)
+			<-running
+		}()
+	}
+	all.Wait()
+	if err := errors.Join(failures...); err != nil {
+		return err
+	}
+	return t.link(program, objects, output)
+}
+
+// symbolsPerShard is the average number of symbols in an object file.
+const symbolsPerShard = 1500
+
+// shard cuts a sorted list of symbols into runs. A symbol's name alone decides whether a run ends with it, so adding
+// or changing a symbol leaves all other runs as they were, and their objects in the cache.
+func shard(symbols []*llvm.Symbol) (shards [][]*llvm.Symbol) {
+	start := 0
+	for i, symbol := range symbols {
+		if crc32.ChecksumIEEE([]byte(symbol.Name))%symbolsPerShard == 0 || i == len(symbols)-1 {
+			shards, start = append(shards, symbols[start:i+1]), i+1
+		}
+	}
+	return shards
+}
+
+// Batch builds many small programs of one session. What several of them use is compiled into shared objects.
+type Batch struct {
+	tools   *Tools
+	users   map[*llvm.Symbol]int
+	shared  map[*llvm.Symbol]bool
+	objects []string
+}
+
+// Symbols are shared once this many programs have used them, if there are enough to be worth a run of llc.
+const (
+	usersToShare   = 3
+	symbolsToShare = 150
+)
+
+// NewBatch returns a batch that shares nothing yet.
+func NewBatch(tools *Tools) *Batch {
+	return &Batch{tools: tools, users: map[*llvm.Symbol]int{}, shared: map[*llvm.Symbol]bool{}}
+}
+
+// Build compiles and links one program. The shared objects need nothing from any program's own object, because
+// whatever a symbol refers to has at least as many users.
+func (b *Batch) Build(program *llvm.Program, output string) error {
+	var own, popular []*llvm.Symbol
+	for _, symbol := range program.Symbols {
+		if b.users[symbol]++; b.users[symbol] < usersToShare {
+			own = append(own, symbol)
+		} else if !b.shared[symbol] {
+			popular = append(popular, symbol)
+		}
+	}
+	if len(popular) < symbolsToShare {
+		own = append(own, popular...)
+	} else if err := b.share(popular); err != nil {
+		return err
+	}
+	object, err := b.tools.compile(own)
+	if err != nil {
+		return err
+	}
+	return b.tools.link(program, slices.Concat([]string{object, "--start-lib"}, b.objects, []string{"--end-lib"}), output)
+}
+
+func (b *Batch) share(symbols []*llvm.Symbol) error {
+	object, err := b.tools.compile(symbols)
+	if err != nil {
+		return err
+	}
+	b.objects = append(b.objects, object)
+	for _, symbol := range symbols {
+		b.shared[symbol] = true
+	}
+	return nil
+}
