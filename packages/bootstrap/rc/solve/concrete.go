@@ -51,7 +51,7 @@ func (s *Solver) Holds(env *Env, p types.Predicate) bool {
 	if result, known := s.answers[q]; known {
 		return result == yes
 	}
-	return s.start(q).MustHold(p)
+	return s.start(q).test(p) == yes
 }
 
 // IsCopy reports whether a type is known to be Copy.

@@ -7,19 +7,6 @@ import "rc/types"
 // MayHold reports whether a predicate holds or is ambiguous.
 func (in *Infer) MayHold(p types.Predicate) bool { return in.test(p) != no }
 
-// MustHold reports whether a predicate is known to hold.
-func (in *Infer) MustHold(p types.Predicate) bool { return in.test(p) == yes }
-
-// NewMayHold reports whether each obligation of the innermost Try or Probe may hold, taken alone.
-func (in *Infer) NewMayHold() bool {
-	for i := in.firstNew; i < len(in.pending); i++ {
-		if in.pending[i].kind == provePredicate && !in.MayHold(in.pending[i].Predicate) {
-			return false
-		}
-	}
-	return true
-}
-
 func (in *Infer) test(p types.Predicate) answer {
 	if p.Equals == nil && !p.Has(in.aliasFlags()) {
 		return in.evaluate(p)

@@ -23,7 +23,6 @@ type obligationKind uint8
 const (
 	provePredicate  obligationKind = iota
 	proveWellFormed                // Of Predicate.Args[0].
-	proveCoercion                  // From Predicate.Args[0] to Predicate.Args[1].
 )
 
 // answer says whether a goal holds.
@@ -65,12 +64,6 @@ func (in *Infer) RequirePredicates(at syntax.Node, def *defs.Def, args types.Arg
 	}
 }
 
-// RequireCoerce registers a coercion between two variables. They are unified once either is known.
-func (in *Infer) RequireCoerce(at syntax.Node, from, to *types.Type) {
-	in.at = at
-	in.register(proveCoercion, types.Predicate{Args: types.Args{from, to}})
-}
-
 // WellFormed registers the bounds that make a type valid, wherever they might infer something.
 func (in *Infer) WellFormed(at syntax.Node, t *types.Type) {
 	in.at = at
@@ -102,11 +95,7 @@ func (in *Infer) Solve() {
 		return
 	}
 	if failed, ok := in.fixpoint(in.process); !ok {
-		p := failed.Predicate.Map(in.Resolve)
-		if failed.kind == proveCoercion {
-			syntax.Fail(failed.At, "expected `%s`, found `%s`", p.Args[1], p.Args[0])
-		}
-		syntax.Fail(failed.At, "`%s` does not hold", p)
+		syntax.Fail(failed.At, "`%s` does not hold", failed.Predicate.Map(in.Resolve))
 	}
 	in.settled = in.snapshot()
 }
@@ -152,7 +141,7 @@ func (in *Infer) attempt(index int, step func(obligationKind, types.Predicate) a
 	p := o.Predicate.Map(in.Resolve)
 	result := step(o.kind, p)
 	if result == maybe {
-		if o.Predicate, o.waitsOn = p, p.Self(); o.waitsOn.Kind != types.Var || o.kind == proveCoercion {
+		if o.Predicate, o.waitsOn = p, p.Self(); o.waitsOn.Kind != types.Var {
 			o.waitsOn = p.Args.Key()
 		}
 		in.pending[index] = o
@@ -176,8 +165,6 @@ func (in *Infer) changed(t *types.Type) bool {
 // process reduces a resolved obligation to simpler ones.
 func (in *Infer) process(kind obligationKind, p types.Predicate) answer {
 	switch {
-	case kind == proveCoercion && (p.Args[0].Kind != types.Var || p.Args[1].Kind != types.Var):
-		return answerOf(in.Unify(p.Args[0], p.Args[1]))
 	case p.Self().Kind == types.Var:
 		return maybe
 	case kind == proveWellFormed:
@@ -226,14 +213,4 @@ func (in *Infer) PendingOn(v *types.Type) (predicates []types.Predicate) {
 		}
 	}
 	return predicates
-}
-
-// PendingCoercions returns the source and target of each coercion that still waits.
-func (in *Infer) PendingCoercions() (pairs [][2]*types.Type) {
-	for _, o := range in.pending {
-		if o.kind == proveCoercion {
-			pairs = append(pairs, [2]*types.Type(in.ResolveArgs(o.Predicate.Args)))
-		}
-	}
-	return pairs
 }

@@ -69,9 +69,6 @@ func (in *Infer) FreshArgs(def *defs.Def) types.Args {
 	return in.Solver.Items.Generics(def).Identity.Map(func(*types.Type) *types.Type { return in.NewVar() })
 }
 
-// VarCount returns the index of the next variable.
-func (in *Infer) VarCount() int { return len(in.values) }
-
 // Unbound returns the variables that have no value, oldest first.
 func (in *Infer) Unbound() (unbound []*types.Type) {
 	for index, value := range in.values {
@@ -150,11 +147,6 @@ func (in *Infer) would(attempt func() bool) (ok bool) {
 // Unify makes two types equal, or changes nothing and returns false. It may define the body's opaque types.
 func (in *Infer) Unify(a, b *types.Type) bool {
 	return a == b || in.Try(func() bool { return in.relate(a, b, true) })
-}
-
-// CanUnify reports whether Unify would succeed.
-func (in *Infer) CanUnify(a, b *types.Type) bool {
-	return a == b || in.would(func() bool { return in.relate(a, b, true) })
 }
 
 // equate is unification for matching candidates: it defines no opaque type, and does not undo a failure.
