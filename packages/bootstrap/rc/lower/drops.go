@@ -1,7 +1,7 @@
 // This file replaces the notes in a graph with drops and flags, which rustc calls drop elaboration.
 //
 // A place that is certainly full is dropped, and one that is certainly empty is not. Any other gets a flag. A place
-// from which a part may have been moved is dropped part by part, in the order of its drop glue.
+// from which a part may have been moved is dropped part by part.
 
 package lower
 
@@ -104,9 +104,7 @@ func (b *builder) dropFull(s state, path *movePath) {
 	case t.IsEnum():
 		b.dropVariants(s, path, t)
 	case t.Kind == types.Array:
-		for i := range b.arrayLength(t) {
-			b.drop(s, place.With(mir.Step{Kind: mir.Element, Index: i, Type: t.Elem()}))
-		}
+		b.dropElements(s, path, t)
 	default:
 		b.dropAll(s, b.fields(place, t, 0))
 	}
@@ -137,6 +135,24 @@ func (b *builder) dropVariants(s state, path *movePath, t *types.Type) {
 		b.End(end)
 		b.Block = join
 	}
+}
+
+// dropElements drops the rest of an array as rustc does: the elements that are moved anywhere cut it into runs, and
+// those elements and the runs are dropped from the last to the first.
+func (b *builder) dropElements(s state, path *movePath, t *types.Type) {
+	length := b.arrayLength(t)
+	dropRun := func(start, end int) {
+		run := types.NewArray(t.Elem(), types.NewUsize(uint64(end-start)))
+		b.drop(s, path.place.With(mir.Step{Kind: mir.Subslice, Index: start, Suffix: length - end, Type: run}))
+	}
+	slices.SortFunc(path.parts, func(x, y *movePath) int { return y.lastStep().Index - x.lastStep().Index })
+	end := length
+	for _, part := range path.parts {
+		dropRun(part.lastStep().Index+1, end)
+		b.drop(s, part.place)
+		end = part.lastStep().Index
+	}
+	dropRun(0, end)
 }
 
 func (b *builder) dropAll(s state, places []*mir.Place) {

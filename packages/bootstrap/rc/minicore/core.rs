@@ -5,6 +5,7 @@
 use prelude::rust_2024::*;
 
 pub mod prelude {
+    pub use self::{rust_2024 as rust_2018, rust_2024 as rust_2021};
     pub mod rust_2024 {
         pub use crate::clone::Clone;
         pub use crate::cmp::{PartialEq, PartialOrd};
@@ -266,6 +267,10 @@ pub mod ptr {
 
 pub mod boxed {
     #[lang = "owned_box"] pub struct Box<T: ?Sized, A = ()>(pub *mut T, pub A);
+    impl<T> Box<T> {
+        /// Works only in the interpreter, which never frees a local.
+        pub fn new(value: T) -> Self { Box(&mut crate::mem::ManuallyDrop(value).0, ()) }
+    }
     impl<T: ?Sized, A> Drop for Box<T, A> { fn drop(&mut self) {} }
 }
 

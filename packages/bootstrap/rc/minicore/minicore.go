@@ -7,6 +7,7 @@ import (
 
 	"rc/crates"
 	"rc/defs"
+	"rc/syntax"
 )
 
 // Source is the text of the miniature core.
@@ -17,10 +18,16 @@ var Source string
 // Load expands source as the crate `test`, in edition 2024 and with the prelude of the miniature core.
 func Load(t testing.TB, source string) (defs.Names, *defs.Crate) {
 	t.Helper()
+	return LoadEdition(t, 2024, source)
+}
+
+// LoadEdition is like Load, for any edition from 2018 on.
+func LoadEdition(t testing.TB, edition syntax.Edition, source string) (defs.Names, *defs.Crate) {
+	t.Helper()
 	loader := crates.NewLoader([]*crates.Spec{
 		{ID: "core", Name: "core", Edition: 2024, Root: "core.rs", Source: Source},
 		{
-			ID: "test", Name: "test", Edition: 2024, Root: "test.rs", Source: "#![no_std] " + source,
+			ID: "test", Name: "test", Edition: edition, Root: "test.rs", Source: "#![no_std] " + source,
 			Deps: []crates.Dep{{Name: "core", ID: "core"}},
 		},
 	}, "", "gnu")
