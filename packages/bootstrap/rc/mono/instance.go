@@ -126,6 +126,10 @@ func (p *Program) resolve(def *defs.Def, args types.Args) *Instance {
 
 func tracksCaller(def *defs.Def) bool { return def.Attrs.Has("track_caller") }
 
+func isCallTrait(def *defs.Def) bool {
+	return def.Lang == "fn" || def.Lang == "fn_mut" || def.Lang == "fn_once"
+}
+
 // builtin returns a method of a trait that the compiler implements.
 func (p *Program) builtin(method *defs.Def, args types.Args) *Instance {
 	self, trait := args[0], method.Parent.Lang
@@ -134,7 +138,7 @@ func (p *Program) builtin(method *defs.Def, args types.Args) *Instance {
 		return p.shim(cloneShim, method, args)
 	case trait == "fn_ptr_trait":
 		return p.shim(addressShim, method, args)
-	case trait != "fn" && trait != "fn_mut" && trait != "fn_once":
+	case !isCallTrait(method.Parent):
 		syntax.Fail(method, "the built-in method `%s` is not supported", method)
 	case self.Kind != types.Closure:
 		return p.shim(spreadShim, method, args)

@@ -66,7 +66,7 @@ func (p *Program) objectName(t *types.Type) string {
 	for _, part := range t.Args {
 		switch {
 		case part.Kind == types.DynBinding:
-		case part.Def.Attrs.Has("rustc_paren_sugar"):
+		case isCallTrait(part.Def):
 			params, result := p.listName(part.Args[0].Args, ", "), p.resultName(t.Args[1].Args.Last())
 			traits = append(traits, p.pathName(part.Def, nil)+"("+params+")"+result)
 		default:

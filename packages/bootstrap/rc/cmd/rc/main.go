@@ -104,7 +104,7 @@ func (c *command) flags() *flag.FlagSet {
 	}
 	flags.StringVar(&c.Source, "source", inWork("src"), "the `directory` of Rust's patched source")
 	flags.StringVar(&c.Crates, "crates", "crates.tsv", "the crate table's `file`")
-	flags.StringVar(&c.macros, "macros", inWork("bin/macro-server"), "the `program` that runs procedural macros")
+	flags.StringVar(&c.macros, "macros", inWork("model/macro_server"), "the `program` that runs procedural macros")
 	flags.Func("edition", "the edition of a file, as a `year` (default 2024)", func(year string) (err error) {
 		c.Edition, err = parseEdition(year)
 		return err

@@ -1,0 +1,45 @@
+package driver
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"rc/llvm"
+	"rc/minicore"
+	"rc/syntax"
+)
+
+func TestAFaultInRcCostsOneBodyAndNamesItsLine(t *testing.T) {
+	var none []int
+	failure := Guard(func() { syntax.Catch(func() { none[0]++ }) })
+	if failure == nil || !strings.Contains(failure.Message, "(at driver/driver_test.go:") {
+		t.Errorf("got %v", failure)
+	}
+}
+
+func TestASurveyReportsEveryFailureWithTheCommonestKindFirst(t *testing.T) {
+	names, crate := minicore.Load(t, "fn rare() -> u8 { true } fn a() { ().x() } fn good() {} fn b() { ().y() }")
+	passed, report := 0, &strings.Builder{}
+	Report(report, Surveys["check"].Run(Connect(names), crate, "", func(any) { passed++ }), 1)
+	lines := strings.Split(report.String(), "\n")
+	if passed != 1 || len(lines) != 5 || !strings.HasPrefix(lines[0], "2 times") ||
+		!strings.Contains(lines[1], "test.rs:1:") || !strings.Contains(lines[3], "test::rare") {
+		t.Errorf("%d passed, and the report is\n%s", passed, report)
+	}
+}
+
+func TestOneMoreSymbolRecompilesOneShard(t *testing.T) {
+	symbols := make([]*llvm.Symbol, 10*symbolsPerShard)
+	for i := range symbols {
+		symbols[i] = &llvm.Symbol{Name: fmt.Sprint(i)}
+	}
+	before, after := shard(symbols[1:]), shard(symbols)
+	if !slices.Equal(slices.Concat(after...), symbols) {
+		t.Error("the shards do not hold each symbol once")
+	}
+	if len(after) < 2 || !slices.EqualFunc(before[1:], after[1:], slices.Equal) {
+		t.Error("a symbol in the first shard changed the others")
+	}
+}

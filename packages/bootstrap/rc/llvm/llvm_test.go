@@ -1,0 +1,68 @@
+package llvm_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"rc/driver"
+	"rc/llvm"
+	"rc/minicore"
+)
+
+// compile exports the source's first item, and returns the module of all that it reaches.
+func compile(t *testing.T, source string) string {
+	names, crate := minicore.Load(t, "#[unsafe(no_mangle)] "+source)
+	generator := driver.Connect(names).Generator
+	return string(llvm.Module(generator.Program(nil, generator.Roots(crate)).Symbols, false))
+}
+
+func TestCodeMeansWhatTheSourceSays(t *testing.T) {
+	for _, test := range []struct{ name, source, has, lacks string }{
+		{"signed division", "fn f(a: i32, b: i32) -> i32 { a / b }", "sdiv i32", "udiv"},
+		{"a masked shift", "fn f(a: u64, b: u64) -> u64 { a >> b }", `and i64 %\w+, 63`, "ashr"},
+		{"a saturating cast", "fn f(a: f32) -> u8 { a as u8 }", "fptoui.sat", "alloca"},
+		{"NaN differs from itself", "fn f(a: f64) -> bool { a != a }", "fcmp une", "icmp"},
+		{"a borrowed local", "fn f(a: u8) -> u8 { *&a }", "alloca", "memcpy"},
+		{"a cyclic static", "static S: L = L(&S); struct L(&'static L);", `<\{ptr @_test.S`, "constant"},
+		{
+			"a branch on a constant",
+			"fn f() { g::<true>() } fn g<const B: bool>() { if !B { dead() } else { live() } } fn dead() {} fn live() {}",
+			"define .*live", "dead",
+		},
+		{
+			"a transmute between sizes",
+			"fn f(a: u8) -> u32 { unsafe { core::mem::transmute(a) } }",
+			"could not compile test::f: cannot transmute", "ret i32",
+		},
+	} {
+		if text := compile(t, test.source); !regexp.MustCompile(test.has).MatchString(text) ||
+			strings.Contains(text, test.lacks) {
+			t.Errorf("%s: want %q and no %q in\n%s", test.name, test.has, test.lacks, text)
+		}
+	}
+}
+
+func TestCFunctionsGetTheirArgumentsWhereSystemVPutsThem(t *testing.T) {
+	const structs = "struct Mixed(f32, u8, f64); struct Big([u64; 3]); #[repr(packed)] struct Odd(u8, u16);"
+	for signature, want := range map[string]string{
+		"(_: bool, _: i16) -> u32":              "i32(i8 zeroext, i16 signext)",
+		"(_: Mixed) -> Mixed":                   "{i64, double}({i64, double})",
+		"(_: Big) -> Big":                       "void(ptr sret([24 x i8]), ptr byval([24 x i8]) align 8)",
+		"(_: Odd)":                              "void(ptr byval([3 x i8]) align 8)",
+		"(_: u128, _: u128, _: u128, _: Mixed)": "void(i128, i128, i128, ptr byval([16 x i8]) align 8)",
+	} {
+		text := compile(t, `extern "C" fn f`+signature+" { loop {} }"+structs)
+		if !strings.Contains(regexp.MustCompile(` [@%][\w.]+`).ReplaceAllString(text, ""), want) {
+			t.Errorf("%s: want %s in\n%s", signature, want, text)
+		}
+	}
+}
+
+func TestTheSameSourceGivesTheSameText(t *testing.T) {
+	const source = `fn f() -> &'static (dyn T + Send + Sync) { for _ in (0..3u8).map(|n| n + 1) {} &"text" }
+		trait T { fn m(&self) {} } impl T for &str {}`
+	if text := compile(t, source); text != compile(t, source) || strings.Contains(text, "could not compile") {
+		t.Errorf("the text has a trap, or differs between two runs:\n%s", text)
+	}
+}
