@@ -49,6 +49,7 @@ pub mod marker {
     #[lang = "tuple_trait"] pub trait Tuple {}
     #[lang = "phantom_data"] pub struct PhantomData<T: ?Sized>;
     #[lang = "discriminant_kind"] pub trait DiscriminantKind { type Discriminant; }
+    #[lang = "freeze"] pub unsafe auto trait Freeze {}
     pub unsafe auto trait Send {}
     pub unsafe auto trait Sync {}
 }

@@ -15,9 +15,13 @@ func (s *Solver) sized(t *types.Type) types.Predicate {
 }
 
 // obvious reports whether a trait goal holds without selection. In a valid program, auto traits always do.
+// The exception is Freeze, on which the library specializes.
 func (in *Infer) obvious(goal types.Predicate) bool {
-	if goal.Def.Lang == "sized" {
+	switch goal.Def.Lang {
+	case "sized":
 		return in.Solver.sizedCondition(in.Shallow(goal.Self())) == nil
+	case "freeze":
+		return !in.Env.reveal && in.Shallow(goal.Self()).Kind != types.Param
 	}
 	return types.IsAutoTrait(goal.Def)
 }
@@ -68,6 +72,11 @@ func (in *Infer) hasBuiltin(goal types.Predicate) answer {
 		return answerOf(in.isCallable(self, callTraits[goal.Def.Lang]))
 	case "unsize":
 		return in.mayUnsize(self, goal.Args[1])
+	case "freeze":
+		if self.Has(types.HasVar) {
+			return maybe
+		}
+		return answerOf(in.Solver.IsFreeze(in.Env, self) && in.Solver.Items.Impls(goal, nil) == nil)
 	case "tuple_trait":
 		return answerOf(self.Kind == types.Tuple)
 	case "fn_ptr_trait":

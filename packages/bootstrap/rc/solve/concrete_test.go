@@ -21,14 +21,18 @@ func TestCallsReachTheMostSpecificImpl(t *testing.T) {
 		impl<T> A for Option<T> { default fn f(&self) {} }
 		impl<T: Copy> A for Option<T> { default fn f(&self) {} }
 		impl A for Option<u8> {}
-		impl<F: Fn() -> R, R> A for (F,) { fn f(&self) {} }`
+		impl<F: Fn() -> R, R> A for (F,) { fn f(&self) {} }
+		impl<T> A for [T] { default fn f(&self) {} }
+		impl<T: core::marker::Freeze> A for [T] { fn f(&self) {} }`
 	for self, want := range map[string]string{
-		"u8":              "test::{impl#0}::f u8",
-		"Option<&mut u8>": "test::{impl#1}::f &mut u8",
-		"Option<i8>":      "test::{impl#2}::f i8",
-		"Option<u8>":      "test::{impl#2}::f u8",
-		"(fn() -> u8,)":   "test::{impl#4}::f fn() -> u8, u8",
-		"dyn A":           "test::A::f dyn A",
+		"u8":                           "test::{impl#0}::f u8",
+		"Option<&mut u8>":              "test::{impl#1}::f &mut u8",
+		"Option<i8>":                   "test::{impl#2}::f i8",
+		"Option<u8>":                   "test::{impl#2}::f u8",
+		"(fn() -> u8,)":                "test::{impl#4}::f fn() -> u8, u8",
+		"[core::cell::UnsafeCell<u8>]": "test::{impl#5}::f UnsafeCell<u8>",
+		"[(u8, &u8)]":                  "test::{impl#6}::f (u8, &u8)",
+		"dyn A":                        "test::A::f dyn A",
 	} {
 		s, subject, find := loadType(t, source, self)
 		got := s.Resolve(find("A").Children[0], types.Args{subject})
