@@ -10,3 +10,23 @@ fail() {
     echo "${0##*/}: $*" >&2
     exit 1
 }
+
+# Each checkout has its own programs, so that several can share one $RC_WORK.
+programs=$RC_WORK/programs/$(cksum <<<"$repository" | cut -d' ' -f1)
+
+# build PROGRAM...: compiles commands of the Go module into $programs.
+build() {
+    [ -e "$RC_WORK/done/get_rustc" ] || fail "$RC_WORK is not prepared; run tools/rc/prepare"
+    mkdir -p "$programs" "$RC_WORK"/{model,objects,oracle,results}
+    go build -C "$RC_PACKAGE" -buildvcs=false -o "$programs/" "${@/#/./cmd/}"
+}
+
+# unprivileged COMMAND...: replaces the shell. Compilers and their programs never run as root.
+unprivileged() {
+    [ "$(id -u)" = 0 ] || exec "$@"
+    local nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups)
+    "${nobody[@]}" test -r "$RC_PACKAGE/crates.tsv" -a -r "$RC_WORK/src" ||
+        fail "the user nobody cannot read $repository or $RC_WORK; move them, or run this as an ordinary user"
+    chown 65534:65534 "$RC_WORK"/{model,objects,oracle,results}
+    exec "${nobody[@]}" "$@"
+}

@@ -1,0 +1,90 @@
+// The counts that say how far rc is.
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"text/tabwriter"
+	"time"
+)
+
+// count is one measurement.
+type count struct {
+	passed, total int
+	note          string
+}
+
+func (c count) String() string {
+	text := fmt.Sprintf("%d of %d", c.passed, c.total)
+	if c.passed < c.total {
+		text += fmt.Sprintf(" (%.1f %%)", float64(1000*c.passed/c.total)/10) // Never rounded up.
+	}
+	if c.note != "" {
+		text += "; " + c.note
+	}
+	return text
+}
+
+// record stores the latest count of a measure for one subject, such as a crate.
+func (w *workspace) record(measure, subject string, c count) error {
+	if err := os.MkdirAll(w.path("results", measure), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(w.path("results", measure, subject), fmt.Appendf(nil, "%d %d %q\n", c.passed, c.total, c.note), 0o644)
+}
+
+// steps lists what is measured. Its subjects are separated by spaces, and "*" is every crate.
+var steps = []struct{ title, measure, subjects, command string }{
+	{"1 crates of the model", "model", "crates", "model"},
+	{"2 items that expand as in rustc", "expansion", "*", "compare expansion all"},
+	{"2 signatures that resolve", "signatures", "*", "progress signatures all"},
+	{"3 bodies of core, alloc and std that agree", "types", "core alloc std", "compare types core,alloc,std"},
+	{"  bodies of all crates that agree", "types", "*", "compare types all"},
+	{"4 our programs on both C libraries", "programs", "gnu musl", "progress programs"},
+	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
+	{"5 library tests", "library", "coretests alloctests", "progress library"},
+	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
+}
+
+func (w *workspace) progress(_, _ string) error {
+	table := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
+	for _, step := range steps {
+		subjects := strings.Fields(step.subjects)
+		if step.subjects == "*" {
+			subjects = nil
+			for _, crate := range w.builder.Table {
+				subjects = append(subjects, crate.ID)
+			}
+		}
+		if sum, oldest := sumCounts(w.path("results", step.measure), subjects); oldest.IsZero() {
+			fmt.Fprintf(table, "%s\tnever\trun tools/rc/%s\n", step.title, step.command)
+		} else {
+			fmt.Fprintf(table, "%s\t%s\t%s\n", step.title, oldest.Format("Jan 2 15:04"), sum)
+		}
+	}
+	return table.Flush()
+}
+
+// sumCounts adds the stored counts, and returns the time of the oldest.
+func sumCounts(directory string, subjects []string) (sum count, oldest time.Time) {
+	measured := 0
+	for _, subject := range subjects {
+		var c count
+		text, _ := os.ReadFile(filepath.Join(directory, subject))
+		file, err := os.Stat(filepath.Join(directory, subject))
+		if n, _ := fmt.Sscanf(string(text), "%d %d %q", &c.passed, &c.total, &c.note); n < 3 || err != nil {
+			continue
+		}
+		if measured++; measured == 1 || file.ModTime().Before(oldest) {
+			oldest = file.ModTime()
+		}
+		sum = count{sum.passed + c.passed, sum.total + c.total, c.note}
+	}
+	if len(subjects) > 1 {
+		sum.note = fmt.Sprintf("%d of %d parts measured", measured, len(subjects))
+	}
+	return sum, oldest
+}

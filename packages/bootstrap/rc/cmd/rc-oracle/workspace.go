@@ -1,0 +1,126 @@
+// This file finds what the commands need. They write to these parts of $RC_WORK:
+//
+//	model/     what the binary rustc has built
+//	oracle/    its dumps
+//	results/   counts, logs of tests, and the full reports
+//	objects/   rc's cache
+
+package main
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"rc/crates"
+	"rc/defs"
+	"rc/driver"
+	"rc/oracle/model"
+	"rc/oracle/tally"
+	"rc/syntax"
+)
+
+type workspace struct {
+	options
+	directory string // $RC_WORK
+	module    string // packages/bootstrap/rc
+	builder   *model.Builder
+	session   *driver.Session
+}
+
+func (w *workspace) open() error {
+	w.directory, w.module = os.Getenv("RC_WORK"), os.Getenv("RC_PACKAGE")
+	if w.directory == "" || w.module == "" {
+		return errors.New("RC_WORK and RC_PACKAGE are not set; use the scripts in tools/rc")
+	}
+	options := driver.Options{
+		Source: w.path("src"), Crates: filepath.Join(w.module, "crates.tsv"),
+		MacroServer: []string{w.path("model", macroServer)},
+	}
+	table, err := crates.ReadTable(options.Crates)
+	if err != nil {
+		return err
+	}
+	w.builder = &model.Builder{
+		Rustc: "rustc", Source: options.Source, Output: w.path("model"), OptLevel: "0", Table: table, Keep: true,
+	}
+	w.session, err = driver.New(options)
+	return err
+}
+
+// macroServer is the ID of the program that runs procedural macros.
+const macroServer = "macro_server"
+
+func (w *workspace) path(parts ...string) string {
+	return filepath.Join(w.directory, filepath.Join(parts...))
+}
+
+// rc returns a command line for the compiler, which is beside this program.
+func (w *workspace) rc(verb string, arguments ...string) []string {
+	return append([]string{
+		filepath.Join(filepath.Dir(os.Args[0]), "rc"), verb,
+		"-crates", w.session.Crates, "-cache", w.path("objects"), fmt.Sprint("-musl=", w.musl),
+	}, arguments...)
+}
+
+// choose reads the argument CRATES.
+func (w *workspace) choose(list string) (chosen []*crates.Spec, _ error) {
+	for name := range strings.SplitSeq(list, ",") {
+		switch {
+		case name == "all":
+			chosen = append(chosen, w.builder.Table...)
+		case name == "standard":
+			chosen = append(chosen, w.builder.Standard()...)
+		case w.builder.Find(name) != nil:
+			chosen = append(chosen, w.builder.Find(name))
+		case strings.HasSuffix(name, ".rs"):
+			path, err := filepath.Abs(name)
+			if err != nil {
+				return nil, err
+			}
+			chosen = append(chosen, fileCrate(path, "lib", syntax.Edition(w.edition)))
+		default:
+			return nil, fmt.Errorf("%s has no crate %q", w.session.Crates, name)
+		}
+	}
+	return chosen, nil
+}
+
+var notInNames = regexp.MustCompile(`\W`)
+
+func fileCrate(path, kind string, edition syntax.Edition) *crates.Spec {
+	name := notInNames.ReplaceAllString(strings.TrimSuffix(filepath.Base(path), ".rs"), "_")
+	id := fmt.Sprintf("%s@%.4x", name, sha256.Sum256([]byte(path)))
+	return &crates.Spec{ID: id, Name: name, Kind: kind, Edition: edition, Root: path}
+}
+
+// load has rc read and expand a crate. For a crate that may call procedural macros, it builds their server first.
+func (w *workspace) load(spec *crates.Spec) (*defs.Crate, error) {
+	server := w.builder.Find(macroServer)
+	switch index := slices.Index(w.builder.Table, spec); {
+	case index < 0:
+		return w.session.Loader.LoadProgram(spec)
+	case index > slices.Index(w.builder.Table, server):
+		if _, err := w.builder.Build(server); err != nil {
+			return nil, err
+		}
+	}
+	return w.session.Load(spec.ID)
+}
+
+// show prints the most frequent findings, and stores all of them under a name.
+func (w *workspace) show(name string, findings tally.Tally) error {
+	text := func(causes, examples int) string {
+		var report strings.Builder
+		findings.Print(&report, causes, examples)
+		return strings.ReplaceAll(report.String(), w.path("src")+"/", "")
+	}
+	fmt.Print(text(w.causes, w.examples))
+	return os.WriteFile(w.path("results", name+".txt"), []byte(text(math.MaxInt, math.MaxInt)), 0o644)
+}
