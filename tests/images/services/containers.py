@@ -13,6 +13,13 @@ from pathlib import Path
 
 KILLS = int(os.environ.get("KILLS", "2"))
 LOCKED_DOWN = ("--read-only", "--tmpfs=/tmp", "--cap-drop=ALL", "--security-opt=no-new-privileges")
+TESTS_OF_OUR_BUILD: set[Callable[..., None]] = set()
+
+
+def needs_our_build(test: Callable[..., None]) -> Callable[..., None]:
+    """Marks a test that depends on our patches, paths or C library, so that it is not run on Debian's server."""
+    TESTS_OF_OUR_BUILD.add(test)
+    return test
 
 
 def run(*command: str | Path, stdin: str = "", cwd: Path | None = None) -> str:
@@ -64,7 +71,7 @@ class Container:
     def until(self, script: str) -> str:
         """Repeats the script until it succeeds."""
         try:
-            return self.exec("timeout", "180", "sh", "-c", 'until out=$(sh -c "$0"); do sleep .1; done; echo "$out"', script)
+            return self.exec("timeout", "180", "sh", "-c", 'until out=$(sh -c "$0"); do sleep .4; done; echo "$out"', script)
         except AssertionError:
             raise AssertionError(f"`{script}` never succeeded:\n{self.logs()[-4000:]}") from None
 
@@ -131,8 +138,8 @@ class ServiceTest(unittest.TestCase):
             server.until(self.health)
             self.assertGreaterEqual(stored(), acknowledged)
 
-    def released_volume(self, name: str) -> Path:
-        """A volume that the pallet of release db8c1b0 wrote."""
+    def released_volume(self, name: str, release: str = "db8c1b0") -> Path:
+        """A volume that a released pallet wrote, or its scripts."""
         top = self.directory()
-        run("tar", "--numeric-owner", "-xpf", Path(__file__).with_name("volumes-db8c1b0.tar.zst"), "-C", top, name)
+        run("tar", "--numeric-owner", "-xpf", Path(__file__).with_name(f"volumes-{release}.tar.zst"), "-C", top, name)
         return top / name

@@ -1,10 +1,11 @@
-from containers import LOCKED_DOWN, ServiceTest, run
+from containers import LOCKED_DOWN, ServiceTest, needs_our_build, run
 
 
 class Valkey(ServiceTest):
     pallet = "valkey"
     health = "valkey-cli ping | grep PONG"
 
+    @needs_our_build
     def test_it_does_not_start_where_data_would_be_lost(self) -> None:
         self.refuses("cannot save to /data", f"--volume={self.directory()}:/data")
 

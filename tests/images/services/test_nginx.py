@@ -1,6 +1,6 @@
 import json
 
-from containers import LOCKED_DOWN, ServiceTest
+from containers import LOCKED_DOWN, ServiceTest, needs_our_build
 
 TEMPLATES = "/etc/nginx/templates"
 STEPS = "/docker-entrypoint.d"
@@ -53,6 +53,7 @@ class Nginx(ServiceTest):
         self.assertEqual(server.sh("cat /tmp/a/x /tmp/b/y"), "a&b $HOME a&b")
         self.assertNotIn("entrypoint", server.logs())
 
+    @needs_our_build
     def test_setups_for_the_released_pallet_keep_working(self) -> None:
         template = "log_format main 'mine $uri'; access_log /dev/stdout main; aio on;\n" + site(81, "$WORD")
         server = self.start(
@@ -66,6 +67,7 @@ class Nginx(ServiceTest):
         self.assertIn("mine /x", server.logs())
         self.assertIn("not to /var/log/nginx", server.logs())
 
+    @needs_our_build
     def test_it_serves_read_only_on_a_kernel_without_ipv6(self) -> None:
         rule = {"names": ["socket"], "action": "SCMP_ACT_ERRNO", "errnoRet": 97}  # EAFNOSUPPORT
         rule["args"] = [{"index": 0, "value": 10, "op": "SCMP_CMP_EQ"}]  # AF_INET6

@@ -1,7 +1,7 @@
 import time
 from pathlib import Path
 
-from containers import KILLS, LOCKED_DOWN, Container, ServiceTest, run, sql_files
+from containers import KILLS, LOCKED_DOWN, Container, ServiceTest, needs_our_build, run, sql_files
 
 DATA = "/var/lib/postgresql/data"
 INIT = "/docker-entrypoint-initdb.d"
@@ -25,7 +25,7 @@ class PostgreSQL(ServiceTest):
             "7.dump": "",
         }
         secrets = {"N": "5", "POSTGRES_PASSWORD": "two words\r\n", "POSTGRES_USER": "owner\n", "POSTGRES_DB": "my shop"}
-        secrets["POSTGRES_INITDB_ARGS"] = "--auth=scram-sha-256 --data-checksums --locale='de_DE.utf8'"
+        secrets["POSTGRES_INITDB_ARGS"] = "--auth=scram-sha-256 --data-checksums --encoding='UTF8'"
         wal = self.directory(owner="70")
         server = self.start(
             *LOCKED_DOWN,
@@ -42,11 +42,16 @@ class PostgreSQL(ServiceTest):
         self.assertEqual(server.exec("psql", "-tAc", query, login + " password='two words'"), "{1,2,3,4,5,6}|on|21")
         self.assertRaisesRegex(AssertionError, "no password", server.exec, "psql", "-wl", login)
         self.assertTrue((wal / "archive_status").is_dir())
-        for warning in ("ignoring .*7.dump", "XLOGDIR has no effect", "sorts text by bytes"):
+        for warning in ("ignoring .*7.dump", "XLOGDIR has no effect"):
             self.assertRegex(server.logs(), warning)
         self.stop(server)
 
-    def test_root_hands_over_and_the_official_paths_work(self) -> None:
+    @needs_our_build
+    def test_a_locale_that_musl_cannot_sort_by_is_named(self) -> None:
+        server = self.start(PASSWORD, "--env=POSTGRES_INITDB_ARGS=--locale='de_DE.utf8'")
+        self.assertIn("sorts text by bytes", server.logs())
+
+    def test_root_hands_over_and_the_official_sockets_work(self) -> None:
         server = self.start(
             "--user=0",
             "--env=POSTGRES_HOST_AUTH_METHOD=trust",
@@ -57,6 +62,10 @@ class PostgreSQL(ServiceTest):
         self.assertIn("Uid:\t70", server.sh("cat /proc/1/status"))
         for host in ("/tmp", "/var/run/postgresql", "127.0.0.1"):
             self.assertEqual(sql(server, "SHOW work_mem", "-h", host), "7MB")
+
+    @needs_our_build
+    def test_the_official_paths_work(self) -> None:
+        server = self.launch(command=["sleep", "600"])
         server.sh("/usr/lib/postgresql/$PG_MAJOR/bin/postgres -V | grep -F $PG_VERSION")
         server.sh("ls /usr/share/postgresql/postgresql.conf.sample /usr/local/share/postgresql/postgresql.conf.sample")
 
@@ -111,6 +120,7 @@ class PostgreSQL(ServiceTest):
             self.assertEqual(sql(server, "SELECT array_agg(n) FROM t", "shop"), "{1,2}", moment)
             self.assertIn("did not finish; starting it again", server.logs())
 
+    @needs_our_build
     def test_a_released_volume_opens_and_kills_lose_no_acknowledged_write(self) -> None:
         server = self.start(f"--volume={self.released_volume('postgresql')}:{DATA}")
         summary = sql(server, "SELECT count(*), md5(string_agg(name, ',' ORDER BY label)) FROM items")
@@ -121,6 +131,7 @@ class PostgreSQL(ServiceTest):
         writer = "yes 'INSERT INTO t SELECT max(n) + 1 FROM t RETURNING n;' | psql -qtA"
         self.survives_kills(server, writer, lambda: int(sql(server, "SELECT count(*) FROM t")))
 
+    @needs_our_build
     def test_a_primary_and_its_replica_restart_on_kubernetes_volumes(self) -> None:
         volumes = [self.directory(owner="0:5000", mode=0o2775) for _ in range(2)]
         (volumes[0] / "lost+found").mkdir(0o700)
@@ -138,6 +149,7 @@ class PostgreSQL(ServiceTest):
         sql(primary, "CREATE TABLE t AS SELECT 42")
         self.assertEqual(replica.until("psql -tAc 'TABLE t'"), "42")
 
+    @needs_our_build
     def test_data_sorted_by_glibc_is_refused_and_the_advice_brings_it_over(self) -> None:
         if not (DEBIAN / "initdb").exists():
             print("\nnot run: a volume from Debian's PostgreSQL 15, which is not installed", flush=True)

@@ -1,4 +1,4 @@
-from containers import LOCKED_DOWN, ServiceTest
+from containers import LOCKED_DOWN, ServiceTest, needs_our_build
 
 CONFIGURATION = "/usr/local/etc/redis/redis.conf"
 
@@ -7,11 +7,14 @@ class Redis(ServiceTest):
     pallet = "redis"
     health = "redis-cli ping | grep PONG"
 
-    def test_it_does_not_start_where_data_would_be_lost(self) -> None:
+    @needs_our_build
+    def test_it_does_not_start_where_it_cannot_save(self) -> None:
         unwritable = f"--volume={self.directory()}:/data"
         for command in ([], ["sh", "-c", "redis-server"], ["--save", "", "--appendonly", "yes"]):
             self.refuses("cannot save to /data.*\n.*chown -R 999", unwritable, command=command)
         self.refuses("cannot save", f"--volume={self.directory({'dump.rdb': ''}, mode=0o1777)}:/data")
+
+    def test_it_does_not_start_where_data_would_be_lost(self) -> None:
         self.refuses("-v VOLUME:/data", f"--volume={self.directory(owner='999')}:/var/lib/redis")
         elsewhere = self.mount(CONFIGURATION, 'dir "/var/lib/redis"\r\n')
         self.refuses("does not keep", f"--volume={self.directory(owner='999')}:/data", elsewhere, command=[CONFIGURATION])
