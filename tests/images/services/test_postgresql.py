@@ -1,7 +1,15 @@
 import time
 from pathlib import Path
 
-from containers import KILLS, LOCKED_DOWN, Container, ServiceTest, needs_our_build, run, sql_files
+from containers import (
+    KILLS,
+    LOCKED_DOWN,
+    Container,
+    ServiceTest,
+    needs_our_build,
+    run,
+    sql_files,
+)
 
 DATA = "/var/lib/postgresql/data"
 INIT = "/docker-entrypoint-initdb.d"

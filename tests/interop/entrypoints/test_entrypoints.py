@@ -38,7 +38,7 @@ def debian(release: str) -> str:
 def settings(pallet: str) -> list[str]:
     """The instructions that configure the pallet's image."""
     last_stage = (PACKAGES / "pallet" / pallet / "Containerfile").read_text().split(" AS package\n")[1]
-    return re.findall(r"^(?:CMD|ENTRYPOINT|ENV|STOPSIGNAL|USER|VOLUME|WORKDIR) .*", last_stage.replace("\\\n", ""), re.M)
+    return re.findall(r"^(?:CMD|ENTRYPOINT|ENV|STOPSIGNAL|USER|VOLUME|WORKDIR) .*", last_stage.replace("\\\n", ""), re.MULTILINE)
 
 
 @functools.cache
