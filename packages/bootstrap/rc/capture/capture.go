@@ -20,6 +20,8 @@ type Context interface {
 	HasDestructor(adt *defs.Def) bool
 	IsPacked(adt *defs.Def) bool
 	FieldTypes(adt *types.Type, variant int) types.Args
+	// MakeMutable makes a place go through DerefMut and IndexMut.
+	MakeMutable(place *thir.Expr)
 }
 
 // Analyze sets the kind and captures of each closure in an item, and turns each ClosureCall into a Call.
@@ -74,6 +76,9 @@ func resolveCall(cx Context, item *thir.Body, call *thir.ClosureCall) *thir.Call
 	closure := call.Callee.Type
 	body := item.Nested[slices.IndexFunc(item.Nested, func(b *thir.Body) bool { return b.Def == closure.Def })]
 	trait := callTraits[body.Kind]
+	if trait.self == thir.ByMutRef {
+		cx.MakeMutable(call.Callee)
+	}
 	members := cx.Lang(trait.lang).Children
 	method := members[slices.IndexFunc(members, func(member *defs.Def) bool { return member.Kind == defs.Fn })]
 	callee := types.NewFnDef(method, types.Args{closure, call.Args.Type})

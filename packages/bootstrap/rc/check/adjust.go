@@ -47,24 +47,33 @@ func (b *body) adjust(e *thir.Expr, adjustments ...adjustment) {
 		return
 	}
 	for _, step := range adjustments {
-		operand := *e
-		e.Type, e.Implicit, e.Kind = step.target, true, step.around(&operand)
-		if step.kind == autoref && step.target.Kind == types.Ref && step.target.Mutable {
-			b.makeMutable(&operand)
-		}
+		b.wrap(e, step)
 	}
 }
 
-func (a adjustment) around(operand *thir.Expr) thir.ExprKind {
-	switch a.kind {
+func (b *body) wrap(e *thir.Expr, step adjustment) {
+	operand := *e
+	e.Type, e.Implicit = step.target, true
+	switch step.kind {
 	case derefBuiltin:
-		return &thir.Deref{Operand: operand}
+		e.Kind = &thir.Deref{Operand: &operand}
 	case derefOverloaded:
-		return &overloadedPlace{base: operand}
+		b.overload(e, overloadedPlace{base: &operand})
 	case autoref:
-		return &thir.Borrow{Raw: a.target.Kind == types.Ptr, Mutable: a.target.Mutable, Operand: operand}
+		e.Kind = &thir.Borrow{Raw: e.Type.Kind == types.Ptr, Mutable: e.Type.Mutable, Operand: &operand}
+		if e.Type.Kind == types.Ref && e.Type.Mutable {
+			b.makeMutable(&operand)
+		}
+	case convert:
+		e.Kind = &thir.Coerce{Coercion: step.coercion, Operand: &operand}
 	}
-	return &thir.Coerce{Coercion: a.coercion, Operand: operand}
+}
+
+// borrowed returns the implicit borrow of an operator's operand.
+func borrowed(e *thir.Expr, mutable bool) *thir.Expr {
+	borrow := node(e, types.NewRef(e.Type, mutable), &thir.Borrow{Mutable: mutable, Operand: e})
+	borrow.Implicit = true
+	return borrow
 }
 
 // autoderefLimit is rustc's default recursion limit. It ends a cycle of Deref impls.

@@ -20,6 +20,7 @@ type body struct {
 	scope      *items.Scope
 	variables  map[*defs.Local]*thir.Variable
 	breakables map[syntax.Expr]*breakable
+	overloaded map[*thir.Expr]overloadedPlace // By the call of deref or index.
 	nested     []*thir.Body
 	casts      []pendingCast
 	diverging  types.Args // The type variables to which `!` was coerced.
@@ -43,6 +44,7 @@ func newBody(c *Checker, root *defs.Def) *body {
 		scope:      c.items.Scope(root, infer.NewVar),
 		variables:  map[*defs.Local]*thir.Variable{},
 		breakables: map[syntax.Expr]*breakable{},
+		overloaded: map[*thir.Expr]overloadedPlace{},
 	}
 }
 

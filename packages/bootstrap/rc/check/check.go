@@ -89,15 +89,14 @@ func (c *Checker) Body(def *defs.Def) *thir.Body {
 func (c *Checker) check(root *defs.Def) {
 	c.active[root] = true
 	defer delete(c.active, root)
-	tree := newBody(c, root).item()
+	b := newBody(c, root)
+	tree := b.item()
 	// The analysis of one closure may ask for the captures of an earlier one, so the trees are published first.
 	c.bodies[root] = tree
 	for _, nested := range tree.Nested {
 		c.bodies[nested.Def] = nested
 	}
-	if len(tree.Nested) > 0 {
-		capture.Analyze(captureContext{c, c.solver.Env(root)}, tree)
-	}
+	capture.Analyze(captureContext{b}, tree)
 }
 
 // Hidden returns the type behind an opaque type, as types.Later asks.
@@ -121,15 +120,13 @@ func (c *Checker) Captures(closure *defs.Def) (types.ClosureKind, types.Args) {
 }
 
 // captureContext answers the questions of package capture under an item's where-clauses.
-type captureContext struct {
-	*Checker
-	env *solve.Env
-}
+type captureContext struct{ *body }
 
+func (c captureContext) MakeMutable(place *thir.Expr)     { c.makeMutable(place) }
 func (c captureContext) Lang(name string) *defs.Def       { return c.items.Lang(name) }
-func (c captureContext) IsCopy(t *types.Type) bool        { return c.solver.IsCopy(c.env, t) }
+func (c captureContext) IsCopy(t *types.Type) bool        { return c.solver.IsCopy(c.infer.Env, t) }
 func (c captureContext) HasDestructor(adt *defs.Def) bool { return c.items.DropImpl(adt) != nil }
 func (c captureContext) IsPacked(adt *defs.Def) bool      { return c.items.Repr(adt).Pack != 0 }
 func (c captureContext) FieldTypes(adt *types.Type, variant int) types.Args {
-	return c.solver.Fields(c.env, adt, variant)
+	return c.solver.Fields(c.infer.Env, adt, variant)
 }

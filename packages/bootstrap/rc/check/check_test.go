@@ -80,6 +80,15 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"an impl that cannot hold is skipped", `
 		impl<T: Copy> Smart<T> { fn name(&self) {} }
 		let x = Smart(S { a: 1 }).name();`, "u16"},
+	{"a Deref impl that is not used infers nothing", `
+		struct W<T>(T);
+		impl Name for W<u32> {}
+		impl Deref for W<()> { type Target = S; }
+		let x = W(any()); x.name();`, "W<u32>"},
+	{"a supertrait of dyn gives a closure its signature", `
+		trait Sub: Fn(S) -> u8 {}
+		impl<F: Fn(S) -> u8> Sub for F {}
+		let _: &dyn Sub = &|x| x.a;`, "S"},
 	{"bounds of a written type infer", `
 		struct Pair<I: Iterator<Item = T>, T>(I, T);
 		let x = any::<Pair<Range<u8>, _>>().1;`, "u8"},
@@ -133,6 +142,8 @@ func TestImplicitStepsAreSpelledOut(t *testing.T) {
 		{`let s: &S; let _: &dyn Name = s;`, "Coerce Borrow Deref Var"},
 		{`let f: &mut dyn FnMut(u8); f(1);`, "call_mut Borrow Deref Var Tuple Literal"},
 		{`let s: S; let f = || s; f();`, "call_once Var Tuple"},
+		{`let mut n = 0; let f = Smart(|| n = 1); f();`, "call_mut Borrow Deref deref_mut Borrow Var Tuple"},
+		{`let a: &[u8]; let i = any(); a[i];`, "Index Deref Var Var"},
 		{`impl PartialEq for S {} let s: S; s != s;`, "ne Borrow Var Borrow Var"},
 		{`Some(-1 < 2);`, "Adt Binary Literal Literal"},
 	} {
@@ -154,6 +165,7 @@ func TestBodiesThatCannotBeTypedAreReportedEveryTime(t *testing.T) {
 		{`S {};`, "the field `a` has no value"},
 		{`any::<S>() as u8;`, "cannot cast `S` to `u8`"},
 		{`one() = 1;`, "expected a tuple struct or tuple variant"},
+		{`macro m($T:ident $a:ident) { struct $T { a: u8, $a: u16 } } m!(T a); any::<T>().a;`, "differ only by hygiene"},
 		{`async {};`, "is not supported"},
 	} {
 		checker, crate := load(t, example.statements)

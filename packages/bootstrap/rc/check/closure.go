@@ -82,9 +82,7 @@ func (b *body) boundsOf(t *types.Type) (bounds []types.Predicate) {
 			bounds = append(bounds, bound.Subst(t.Args))
 		}
 	case types.Dyn:
-		for _, part := range t.Args {
-			bounds = append(bounds, part.WithSelf(t))
-		}
+		return b.items.ObjectBounds(t)
 	}
 	return bounds
 }

@@ -5,7 +5,6 @@ package check
 import (
 	"slices"
 
-	"rc/items"
 	"rc/syntax"
 	"rc/thir"
 	"rc/types"
@@ -78,7 +77,7 @@ func (b *body) finishPattern(p *thir.Pat) {
 	}
 }
 
-// finishExpr runs before the walk enters e, so the walk sees the nodes that replace this package's own.
+// finishExpr runs before the walk enters e, so the walk sees the nodes that replace an operator.
 func (b *body) finishExpr(e *thir.Expr) {
 	e.Type = b.final(e, e.Type)
 	switch kind := e.Kind.(type) {
@@ -91,8 +90,12 @@ func (b *body) finishExpr(e *thir.Expr) {
 		}
 	case *operator:
 		e.Kind = b.finishOperator(kind)
-	case *overloadedPlace:
-		e.Kind = b.finishPlace(e, kind)
+	case *thir.Deref:
+		// An index whose type was unknown may have turned out to be the built-in one.
+		p := b.overloaded[kind.Operand]
+		if p.index != nil && isSequence(b.final(e, p.base.Type)) && b.final(e, p.index.Type) == types.Usize {
+			e.Kind = &thir.Index{Base: p.base, Index: p.index}
+		}
 	}
 }
 
@@ -123,25 +126,4 @@ func (o *operator) builtin() thir.ExprKind {
 		return &thir.Literal{Lit: literal.Lit, Negated: true}
 	}
 	return &thir.Unary{Op: o.op, Operand: o.left}
-}
-
-// finishPlace gives `*deref(&base)` or `*index(&base, i)`, unless the index turned out to be the built-in one.
-func (b *body) finishPlace(e *thir.Expr, p *overloadedPlace) thir.ExprKind {
-	operands := []*thir.Expr{borrowed(p.base, p.mutable)}
-	if p.index != nil {
-		if isSequence(b.final(e, p.base.Type)) && b.final(e, p.index.Type) == types.Usize {
-			return &thir.Index{Base: p.base, Index: p.index}
-		}
-		operands = append(operands, p.index)
-	}
-	name, args := p.method(p.mutable)
-	call := &thir.Call{Callee: fnItem(e, items.Member(b.items.Lang(name), name), args), Args: operands, Operator: true}
-	return &thir.Deref{Operand: &thir.Expr{
-		Span: e.Span, Type: types.NewRef(e.Type, p.mutable), Kind: call, Implicit: e.Implicit,
-	}}
-}
-
-func borrowed(e *thir.Expr, mutable bool) *thir.Expr {
-	step := borrowing(types.NewRef(e.Type, mutable))
-	return &thir.Expr{Span: e.Span, Type: step.target, Kind: step.around(e), Implicit: true}
 }

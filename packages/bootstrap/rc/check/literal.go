@@ -136,13 +136,17 @@ func (b *body) addDefaults(e *syntax.StructExpr, adt *thir.Adt, variant meaning)
 }
 
 // findChild returns the field or variant with this name, or nil.
-func findChild(parent *defs.Def, name syntax.Ident) *defs.Def {
+func findChild(parent *defs.Def, name syntax.Ident) (found *defs.Def) {
 	for _, child := range parent.Children {
-		if child.Name == name.Name {
-			return child
+		if child.Name != name.Name {
+			continue
 		}
+		if found != nil {
+			syntax.Fail(name, "members whose names differ only by hygiene are not supported")
+		}
+		found = child
 	}
-	return nil
+	return found
 }
 
 func mustFindChild(parent *defs.Def, name syntax.Ident) *defs.Def {

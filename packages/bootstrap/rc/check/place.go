@@ -7,31 +7,47 @@ import (
 	"strconv"
 
 	"rc/defs"
+	"rc/items"
 	"rc/syntax"
 	"rc/thir"
 	"rc/types"
 )
 
-// overloadedPlace is `*base` or `base[index]` through a trait. Only its use shows which of two traits that is, so it
-// becomes a call at the end.
+// overloadedPlace is `*base` or `base[index]` through a trait.
 type overloadedPlace struct {
 	base, index *thir.Expr
 	mutable     bool
 }
 
 // method returns the name of both the trait's lang item and its method, and the trait's arguments.
-func (p *overloadedPlace) method(mutable bool) (string, types.Args) {
+func (p overloadedPlace) method() (string, types.Args) {
 	name, args := "deref", types.Args{p.base.Type}
 	if p.index != nil {
 		name, args = "index", args.With(p.index.Type)
 	}
-	if mutable {
+	if p.mutable {
 		name += "_mut"
 	}
 	return name, args
 }
 
-// makeMutable switches a place to DerefMut and IndexMut wherever they may be implemented.
+// overload makes e into `*deref(&base)` or `*index(&base, index)`.
+func (b *body) overload(e *thir.Expr, p overloadedPlace) *thir.Expr {
+	operands := []*thir.Expr{borrowed(p.base, p.mutable)}
+	if p.index != nil {
+		operands = append(operands, p.index)
+	}
+	name, args := p.method()
+	callee := fnItem(e, items.Member(b.items.Lang(name), name), args)
+	call := node(e, types.NewRef(e.Type, p.mutable), &thir.Call{Callee: callee, Args: operands, Operator: true})
+	call.Implicit = e.Implicit
+	b.overloaded[call] = p
+	e.Kind = &thir.Deref{Operand: call}
+	return e
+}
+
+// makeMutable switches a place to DerefMut and IndexMut wherever they may be implemented. Every place starts with the
+// shared traits, since only its use shows that it needs more.
 func (b *body) makeMutable(e *thir.Expr) {
 	switch kind := e.Kind.(type) {
 	case *thir.Field:
@@ -39,13 +55,15 @@ func (b *body) makeMutable(e *thir.Expr) {
 	case *thir.Index:
 		b.makeMutable(kind.Base)
 	case *thir.Deref:
-		b.makeMutable(kind.Operand)
-	case *overloadedPlace:
-		b.makeMutable(kind.base)
-		name, args := kind.method(true)
-		if !kind.mutable && b.mayImplement(name, args...) {
+		place, isOverloaded := b.overloaded[kind.Operand]
+		b.makeMutable(cmp.Or(place.base, kind.Operand))
+		if !isOverloaded || place.mutable {
+			return
+		}
+		place.mutable = true
+		if name, args := place.method(); b.mayImplement(name, args...) {
 			b.infer.Require(e, types.Implements(b.items.Lang(name), args...))
-			kind.mutable = true
+			b.overload(e, place)
 		}
 	}
 }
@@ -104,7 +122,7 @@ func (b *body) index(e *syntax.IndexExpr) *thir.Expr {
 			b.adjust(base, derefs...)
 			b.coerce(index, b.resolve(key))
 			b.infer.Solve()
-			return node(e, signature.Result().Elem(), &overloadedPlace{base: base, index: index})
+			return b.overload(node(e, signature.Result().Elem(), nil), overloadedPlace{base: base, index: index})
 		}
 	}
 	syntax.Fail(e, "`%s` cannot be indexed", base.Type)
@@ -118,7 +136,7 @@ func (b *body) deref(e *syntax.UnaryExpr) *thir.Expr {
 		return node(e, t.Elem(), &thir.Deref{Operand: operand})
 	}
 	_, signature := b.traitMethod(e, "deref", "deref", t)
-	return node(e, signature.Result().Elem(), &overloadedPlace{base: operand})
+	return b.overload(node(e, signature.Result().Elem(), nil), overloadedPlace{base: operand})
 }
 
 func (b *body) borrow(e *syntax.BorrowExpr, want expectation) *thir.Expr {

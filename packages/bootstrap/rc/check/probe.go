@@ -56,51 +56,57 @@ type pick struct {
 type probe struct {
 	*body
 	name              syntax.Ident
+	receiver          *types.Type
 	isPath            bool
-	steps             []step
 	inherent, inScope []candidate
 }
 
-func (b *body) probeMethod(e *syntax.MethodCallExpr, receiver *types.Type) (found pick) {
-	b.infer.Probe(func() {
-		p := probe{body: b, name: e.Method.Ident}
-		for t, derefs := range b.autoderef(e, receiver) {
-			if t.Kind != types.Var {
-				p.steps = append(p.steps, step{self: t, derefs: len(derefs)})
-			}
-		}
-		switch last := p.steps[len(p.steps)-1]; last.self.Kind {
-		case types.Array:
-			p.steps = append(p.steps, step{types.NewSlice(last.self.Elem()), last.derefs, true})
-		case types.Ptr:
-			p.addInherent(last.self.Elem()) // For `self: *const Self`.
-		}
-		found = p.search(e)
-	})
-	return found
+func (b *body) probeMethod(e *syntax.MethodCallExpr, receiver *types.Type) pick {
+	return (&probe{body: b, name: e.Method.Ident, receiver: receiver}).search(e)
 }
 
 func (b *body) probePath(path *syntax.Path, self *types.Type) *defs.Def {
-	p := probe{body: b, name: lastSegment(path).Ident, isPath: true, steps: []step{{self: self}}}
-	return p.search(path).item
+	return (&probe{body: b, name: lastSegment(path).Ident, receiver: self, isPath: true}).search(path).item
+}
+
+// steps yields the receiver's autoderef steps, and last an array as a slice. What a Deref impl infers counts only from
+// its own step on, and is undone at the end.
+func (p *probe) steps(yield func(step) bool) {
+	if p.isPath {
+		yield(step{self: p.receiver})
+		return
+	}
+	p.infer.Probe(func() {
+		for t, derefs := range p.autoderef(p.name, p.receiver) {
+			if t.Kind == types.Var || !yield(step{self: t, derefs: len(derefs)}) {
+				return
+			}
+			if t.Kind == types.Array {
+				yield(step{types.NewSlice(t.Elem()), len(derefs), true})
+			}
+		}
+	})
 }
 
 // search takes an unstable item only if no stable one applies at any step.
 func (p *probe) search(at syntax.Node) pick {
-	for _, step := range p.steps {
+	for step := range p.steps {
 		p.addInherent(step.self)
+		if step.self.Kind == types.Ptr {
+			p.addInherent(step.self.Elem()) // For `self: *const Self`.
+		}
 	}
 	for _, item := range p.names.TraitItems(p.owner, at, p.name) {
 		p.add(&p.inScope, candidate{item: item})
 	}
 	for _, stableOnly := range []bool{true, false} {
-		for _, step := range p.steps {
+		for step := range p.steps {
 			if found := p.tryStep(step, stableOnly); found.item != nil {
 				return found
 			}
 		}
 	}
-	syntax.Fail(p.name, "no method or associated item `%s` applies to `%s`", p.name.Name, p.steps[0].self)
+	syntax.Fail(p.name, "no method or associated item `%s` applies to `%s`", p.name.Name, p.receiver)
 	return pick{}
 }
 
