@@ -11,7 +11,7 @@ import (
 	"rc/syntax"
 )
 
-func (c *Call) builtin(input []syntax.Token) []syntax.Token {
+func (c *Call) builtin(input []syntax.Token, role syntax.Role) []syntax.Token {
 	switch name := c.Macro.Builtin; name {
 	case "format_args", "const_format_args", "format_args_nl":
 		return []syntax.Token{parsed("expr", c.formatArgs(input))}
@@ -29,6 +29,15 @@ func (c *Call) builtin(input []syntax.Token) []syntax.Token {
 		return c.literal(syntax.StrLit, syntax.TokensText(input))
 	case "concat":
 		return c.concat(input)
+	case "concat_bytes":
+		array := c.parser([]syntax.Token{group(c.Where(), syntax.Brackets, input)}).Expr()
+		return c.literal(syntax.ByteStrLit, c.bytes(array))
+	case "trace_macros", "log_syntax":
+		// They only make rustc print something.
+		if role == syntax.ExprRole {
+			return c.quote("()")
+		}
+		return nil
 	case "env", "option_env":
 		return c.env(c.text(c.parser(input).Expr()))
 	case "file":
@@ -146,6 +155,28 @@ func (c *Call) concat(input []syntax.Token) []syntax.Token {
 		}
 	}
 	return c.literal(syntax.StrLit, text.String())
+}
+
+// bytes returns the value of an argument of `concat_bytes!`.
+func (c *Call) bytes(arg syntax.Expr) (text string) {
+	switch arg := c.Site.Expand(arg).(type) {
+	case *syntax.LitExpr:
+		if arg.Kind == syntax.ByteStrLit {
+			return arg.Text
+		}
+		return string([]byte{byte(arg.Bits.Lo)})
+	case *syntax.ArrayExpr:
+		for _, elem := range arg.Elems {
+			text += c.bytes(elem)
+		}
+		return text
+	case *syntax.RepeatExpr:
+		if count, ok := arg.Len.Value.(*syntax.LitExpr); ok {
+			return strings.Repeat(c.bytes(arg.Elem), int(count.Bits.Lo))
+		}
+	}
+	syntax.Fail(arg, "expected literal bytes")
+	return ""
 }
 
 // env sees only the crate's own variables, so that the output does not depend on rc's environment.

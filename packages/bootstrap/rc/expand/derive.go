@@ -53,6 +53,8 @@ func (c *Call) builtinDerive(item *syntax.Item, index int) []*syntax.Item {
 	case "Ord":
 		body := d.compare("$crate::cmp::Ord::cmp", "$crate::cmp::Ordering::Equal", true)
 		return d.reading("cmp::Ord", "cmp(&self, other: &Self) -> $crate::cmp::Ordering", body)
+	case "CoercePointee":
+		return []*syntax.Item{d.coercion("ops::DispatchFromDyn"), d.coercion("ops::CoerceUnsized")}
 	case "ConstParamTy":
 		return d.impl("marker::ConstParamTy_", "", "cmp::Eq", "marker::ConstParamTy_")
 	}
@@ -103,6 +105,30 @@ func (d *deriver) deriveDefault() []*syntax.Item {
 		return d.impl(trait, method(signature, body))
 	}
 	return d.impl(trait, method(signature, body), trait)
+}
+
+// coercion writes `impl<T: Unsize<__S>, __S> Trait<Name<__S>> for Name<T>`, where __S has the bounds of the pointee T.
+func (d *deriver) coercion(trait string) *syntax.Item {
+	params := d.item.Generics.Params
+	index := slices.IndexFunc(params, func(param *syntax.GenericParam) bool { return param.Attrs.Has("pointee") })
+	if index = max(index, slices.IndexFunc(params, isTypeParam)); index < 0 {
+		syntax.Fail(d, "the type has no parameter for its pointee")
+	}
+	source, target := d.impl(trait, "")[0], d.impl(trait, "")[0]
+	pointee := target.Generics.Params[index]
+	pointee.Name.Name = "__S"
+	syntax.Walk(target, func(node syntax.Node) bool {
+		if path, ok := node.(*syntax.Path); ok && path.Segments[0].Name == params[index].Name.Name {
+			path.Segments[0].Ident = pointee.Name
+		}
+		return true
+	})
+	unsize := d.parser(d.quote("impl $crate::marker::Unsize<$0>", identToken(pointee.Name))).Type().(*syntax.ImplType)
+	generics, segments := &source.Generics, source.Kind.(*syntax.ImplItem).Trait.Segments
+	generics.Params[index].Bounds = append(generics.Params[index].Bounds, unsize.Bounds...)
+	generics.Params, generics.Where = append(generics.Params, pointee), append(generics.Where, target.Generics.Where...)
+	segments[len(segments)-1].Args = &syntax.GenericArgs{Args: []syntax.GenericArg{target.Kind.(*syntax.ImplItem).Self}}
+	return source
 }
 
 // impl writes an impl of one of core's traits. Each type parameter gets the bounds, and so does each type of the form

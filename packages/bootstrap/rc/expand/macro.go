@@ -3,7 +3,6 @@
 package expand
 
 import (
-	"cmp"
 	"strconv"
 
 	"rc/syntax"
@@ -93,7 +92,7 @@ func (c *Call) output(call *syntax.MacroCall) *syntax.Parser {
 	case c.Macro.procedural != nil:
 		return c.parser(c.runProcedural(nil, input))
 	case c.Macro.Builtin != "":
-		return c.parser(c.builtin(input))
+		return c.parser(c.builtin(input, call.Role))
 	default:
 		return c.parser(c.applyRules(FunctionLike, input))
 	}
@@ -123,7 +122,7 @@ func (c *Call) Stmts(call *syntax.ExprStmt) []syntax.Stmt {
 	stmts := c.output(syntax.StmtMacro(call)).Stmts()
 	if len(stmts) > 0 {
 		if last, ok := stmts[len(stmts)-1].(*syntax.ExprStmt); ok {
-			last.Semicolon = cmp.Or(last.Semicolon, call.Semicolon)
+			last.Semicolon = last.Semicolon || call.Semicolon
 		}
 	}
 	return stmts
@@ -143,14 +142,21 @@ func (c *Call) Attribute(item *syntax.Item, index int) (items []*syntax.Item, st
 }
 
 // Derive expands one of the macros that the item's attribute with this index lists.
-func (c *Call) Derive(item *syntax.Item, index int) []*syntax.Item {
+// The output is items, or in a block, any statements.
+func (c *Call) Derive(item *syntax.Item, index int, inBlock bool) []syntax.Node {
+	var output []syntax.Token
 	switch {
-	case c.Macro.procedural != nil:
-		return c.parser(c.runProcedural(nil, c.deriveInput(item, index))).Items()
 	case c.Macro.Builtin != "":
-		return c.builtinDerive(item, index)
+		return syntax.Nodes(c.builtinDerive(item, index))
+	case c.Macro.procedural != nil:
+		output = c.runProcedural(nil, c.deriveInput(item, index))
+	default:
+		output = c.applyRules(Derive, c.deriveInput(item, index))
 	}
-	return c.parser(c.applyRules(Derive, c.deriveInput(item, index))).Items()
+	if inBlock {
+		return c.parser(output).Stmts()
+	}
+	return syntax.Nodes(c.parser(output).Items())
 }
 
 // span returns the span of what a built-in macro writes. Its hygiene is that of a `macro_rules!` in the library.

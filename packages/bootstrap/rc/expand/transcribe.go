@@ -149,7 +149,11 @@ func (t *transcriber) function(p *piece) syntax.Token {
 	case token.Text == "concat":
 		token.Text = ""
 		for _, part := range syntax.ParseMetas(t.write(nil, p.children)) {
-			token.Text += part.Name + part.Value
+			if text := part.Tokens[0].Text; text[0] >= '0' && text[0] <= '9' {
+				token.Text += text // A number keeps its leading zeros.
+			} else {
+				token.Text += part.Name + part.Value
+			}
 		}
 		return token
 	case token.Text == "count" && len(p.children) > 0 && p.children[0].kind == variablePiece:

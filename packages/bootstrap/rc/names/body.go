@@ -40,6 +40,7 @@ func (r *Resolver) newBodyResolver(item *defs.Def) *bodyResolver {
 	home := r.details[item.ID].home
 	b := &bodyResolver{Resolver: r, home: home, module: home, body: &body{meanings: map[syntax.Node]defs.Res{}}}
 	b.visitor = b.node
+	b.self = enclosingImpl(item)
 	if parent := item.Parent; parent != nil && (parent.Kind == defs.Impl || parent.Kind == defs.Trait) {
 		b.declareGenerics(parent)
 	}
@@ -51,7 +52,7 @@ func (b *bodyResolver) declareGenerics(item *defs.Def) {
 	switch item.Kind {
 	case defs.Trait:
 		b.self = item.Params[0]
-	case defs.Impl, defs.Struct, defs.Union, defs.Enum:
+	case defs.Struct, defs.Union, defs.Enum:
 		b.self = item
 	}
 	for _, param := range item.Params {

@@ -37,14 +37,6 @@ type collector struct {
 	modules []*module
 }
 
-func nodes(items []*syntax.Item) []syntax.Node {
-	list := make([]syntax.Node, len(items))
-	for i, item := range items {
-		list[i] = item
-	}
-	return list
-}
-
 // collect defines a list's items and expands its macros. The modules that are given are complete after that.
 func (r *Resolver) collect(list []syntax.Node, at place, modules ...*module) []*slot {
 	c := collector{Resolver: r, modules: modules}
@@ -79,7 +71,7 @@ func (c *collector) one(node syntax.Node, firstAttr int, at *place) *slot {
 
 func (r *Resolver) newDef(kind defs.Kind, name string, node syntax.Node, parent *defs.Def) *defs.Def {
 	def := &defs.Def{Kind: kind, ID: uint32(len(r.details)), Name: name, Crate: parent.Crate, Parent: parent, Node: node}
-	if r.details = append(r.details, details{}); node != parent.Node {
+	if r.details = append(r.details, &details{}); node != parent.Node {
 		r.defOf[node] = def
 	}
 	return def
@@ -114,7 +106,7 @@ func (c *collector) item(s *slot, item *syntax.Item, at *place) {
 	case *syntax.ForeignItem:
 		inside := *at
 		inside.foreign = item
-		s.contents = c.list(nodes(kind.Items), &inside)
+		s.contents = c.list(syntax.Nodes(kind.Items), &inside)
 	case *syntax.FnItem:
 		c.define(s, defs.Fn, valueSpace)
 	case *syntax.ConstItem:
@@ -194,7 +186,7 @@ func (c *collector) module(s *slot, item *syntax.Item, at *place) {
 	}
 	c.define(s, defs.Module, typeSpace)
 	inside.module, inside.owner = c.newModule(s), s.def
-	s.contents = c.list(nodes(item.Kind.(*syntax.ModItem).Items), &inside)
+	s.contents = c.list(syntax.Nodes(item.Kind.(*syntax.ModItem).Items), &inside)
 	if item.Attrs.Has("macro_use") || item.Attrs.Has("macro_escape") {
 		at.macros = inside.macros
 	}

@@ -13,9 +13,11 @@ import (
 
 type interior struct {
 	*Resolver
-	visitor  syntax.Visitor
-	at       place
-	inParams *defs.Def // The function in whose parameter list the walk is.
+	visitor   syntax.Visitor
+	at        place
+	inParams  *defs.Def // The function in whose parameter list the walk is.
+	postponed []slot
+	isLate    bool // The walk has reached the postponed expressions.
 }
 
 // sibling is what the definitions have in common that ordinals tell apart.
@@ -24,10 +26,16 @@ type sibling struct {
 	label  string
 }
 
-func (r *Resolver) newInterior() *interior {
+// walkInterior walks the collected items of a crate's root, and returns them.
+func (r *Resolver) walkInterior(slots []*slot) []*syntax.Item {
 	w := &interior{Resolver: r}
 	w.visitor = w.node
-	return w
+	items := w.items(slots)
+	for _, s := range w.postponed {
+		w.at, w.isLate = s.at, true
+		w.node(s.node)
+	}
+	return items
 }
 
 // add gives a definition its place in the crate's order.
@@ -106,8 +114,8 @@ func (w *interior) attrValues(attrs syntax.Attrs) {
 		if len(attr.Args) < 2 || len(syntax.Unwrap(attr.Args[1:])) == 1 {
 			continue
 		}
-		at := w.at
-		if value, ok := w.expandNode(syntax.NewParser(attr.Args[1:], attr.Span, nil).Expr(), &at).(*syntax.LitExpr); ok {
+		written := syntax.NewParser(attr.Args[1:], attr.Span, nil).Expr()
+		if value, ok := (&site{resolver: w.Resolver, at: w.at}).Expand(written).(*syntax.LitExpr); ok {
 			attr.Args = syntax.LexAt("= "+syntax.Quote(value.Text), attr.Span)
 		}
 	}
@@ -116,7 +124,7 @@ func (w *interior) attrValues(attrs syntax.Attrs) {
 func (w *interior) members(parent *syntax.Item, items []*syntax.Item) []*syntax.Item {
 	w.visitor.Children(parent)
 	w.at.isMember = true
-	return w.items(w.collect(nodes(items), w.at))
+	return w.items(w.collect(syntax.Nodes(items), w.at))
 }
 
 func (w *interior) function(item *syntax.Item, fn *syntax.FnItem) {
@@ -138,10 +146,7 @@ func (w *interior) node(node syntax.Node) syntax.Node {
 	case *syntax.Item:
 		return node // It has a slot of its own.
 	case *syntax.MacroCall:
-		outer := w.at.expansion
-		output := w.node(w.expandNode(node, &w.at))
-		w.at.expansion = outer
-		return output
+		return w.macroCall(node)
 	case *expand.Format:
 		return w.node(node.Lower())
 	case *syntax.Block:
@@ -171,6 +176,22 @@ func (w *interior) node(node syntax.Node) syntax.Node {
 	w.visitor.Children(node)
 	w.at.owner = owner
 	return node
+}
+
+func (w *interior) macroCall(call *syntax.MacroCall) syntax.Node {
+	outer := w.at.expansion
+	output := w.expandNode(call, &w.at)
+	if unknown, ok := output.(*syntax.MacroCall); !ok {
+		output = w.node(output)
+	} else if call.Role == syntax.ExprRole && !w.isLate {
+		// A later body may still export the macro.
+		output = &syntax.ParenExpr{Span: call.Span, Expr: unknown}
+		w.postponed = append(w.postponed, slot{node: output, at: w.at})
+	} else {
+		failUnresolved(unknown.Path)
+	}
+	w.at.expansion = outer
+	return output
 }
 
 func (w *interior) genericParam(param *syntax.GenericParam) {

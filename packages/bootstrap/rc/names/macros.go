@@ -65,7 +65,7 @@ func (r *Resolver) findMacro(path *syntax.Path, kind expand.Kind, at *place, pat
 	return r.details[def.ID].macro
 }
 
-func (r *Resolver) macroOf(expansion *syntax.Expansion) details {
+func (r *Resolver) macroOf(expansion *syntax.Expansion) *details {
 	return r.details[r.defOf[expansion.Macro].ID]
 }
 
@@ -90,7 +90,11 @@ func (r *Resolver) newSite(macro *expand.Macro, span syntax.Span, at *place) *si
 
 func (s *site) Expand(expr syntax.Expr) syntax.Expr {
 	at := s.at
-	return s.resolver.expandNode(expr, &at)
+	expr = s.resolver.expandNode(expr, &at)
+	if call, ok := expr.(*syntax.MacroCall); ok {
+		failUnresolved(call.Path)
+	}
+	return expr
 }
 
 func (s *site) ModulePath() string {
@@ -101,7 +105,8 @@ func (s *site) ModulePath() string {
 	return s.at.module.crate.Name + path
 }
 
-// expandNode expands an expression, pattern or type until it is no macro call, and moves the place into the output.
+// expandNode expands an expression, pattern or type until it is no call of a known macro.
+// It moves the place into the output.
 func (r *Resolver) expandNode(node syntax.Node, at *place) syntax.Node {
 	for {
 		call, ok := node.(*syntax.MacroCall)
@@ -110,7 +115,7 @@ func (r *Resolver) expandNode(node syntax.Node, at *place) syntax.Node {
 		}
 		macro := r.findMacro(call.Path, expand.FunctionLike, at, false)
 		if macro == nil {
-			failUnresolved(call.Path)
+			return call
 		}
 		site := r.newSite(macro, call.Span, at)
 		node, at.expansion = site.One(call), site.Expansion
@@ -182,7 +187,7 @@ func (c *collector) expandCall(s *slot, call *syntax.MacroCall, patient bool) (m
 	if stmt, ok := s.node.(*syntax.ExprStmt); ok {
 		c.output(s, site, site.Stmts(stmt))
 	} else {
-		c.output(s, site, nodes(site.Items(call)))
+		c.output(s, site, syntax.Nodes(site.Items(call)))
 	}
 	return nil
 }
@@ -203,7 +208,7 @@ func (c *collector) expandAttr(s *slot, attr *syntax.Attr, patient bool) (missin
 		if stays {
 			c.keep(s)
 		}
-		c.output(s, site, nodes(items))
+		c.output(s, site, syntax.Nodes(items))
 		return nil
 	}
 }
@@ -222,7 +227,7 @@ func (c *collector) derive(s *slot, paths []*syntax.Path, patient bool) (missing
 	input := *s.node.(*syntax.Item)
 	c.keep(s)
 	for _, site := range sites {
-		c.output(s, site, nodes(site.Derive(&input, s.attr)))
+		c.output(s, site, site.Derive(&input, s.attr, s.at.module.isBlock))
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ type Resolver struct {
 	crates     []*defs.Crate
 	lang       map[string]*defs.Def
 	traitItems map[string][]*defs.Def // The items of all traits, by name.
-	details    []details              // By Def.ID.
+	details    []*details             // By Def.ID.
 	defOf      map[syntax.Node]*defs.Def
 	blocks     map[*syntax.Block]*module // The blocks that have items.
 	importing  *importation              // The innermost import that is being resolved.
@@ -69,7 +69,7 @@ type crate struct {
 // New returns a resolver without crates.
 func New() *Resolver {
 	return &Resolver{
-		lang: map[string]*defs.Def{}, traitItems: map[string][]*defs.Def{}, details: make([]details, 1),
+		lang: map[string]*defs.Def{}, traitItems: map[string][]*defs.Def{}, details: []*details{{}},
 		defOf: map[syntax.Node]*defs.Def{}, blocks: map[*syntax.Block]*module{}, epoch: 1,
 	}
 }
@@ -88,7 +88,7 @@ func (r *Resolver) newCrate(source Source, root *syntax.Item) *crate {
 	c.Root = r.newDef(defs.Module, source.Name, root, &defs.Def{Crate: c.Crate})
 	c.Root.Parent, c.Root.Attrs = nil, root.Attrs
 	c.root = &module{def: c.Root, crate: c, noPrelude: root.Attrs.Has("no_implicit_prelude")}
-	r.details[c.Root.ID] = details{home: c.root, members: c.root}
+	r.details[c.Root.ID] = &details{home: c.root, members: c.root}
 	return c
 }
 
@@ -108,9 +108,9 @@ func (r *Resolver) Load(source Source) *defs.Crate {
 	}
 	at := place{module: c.root, owner: c.Root, directory: &directory{path: filepath.Dir(source.Root.Name)}}
 	contents := root.Kind.(*syntax.ModItem)
-	slots := r.collect(nodes(contents.Items), at, c.root)
+	slots := r.collect(syntax.Nodes(contents.Items), at, c.root)
 	c.add(c.Root)
-	contents.Items = r.newInterior().items(slots)
+	contents.Items = r.walkInterior(slots)
 	r.publish(c)
 	return c.Crate
 }
@@ -120,7 +120,7 @@ func (r *Resolver) LoadMacros(name string, macros []*expand.Macro) *defs.Crate {
 	c := r.newCrate(Source{Name: name, ID: name}, &syntax.Item{})
 	for _, macro := range macros {
 		def := r.newDef(defs.Macro, macro.Item.Name.Name, macro.Item, c.Root)
-		r.details[def.ID] = details{home: c.root, macro: macro}
+		r.details[def.ID] = &details{home: c.root, macro: macro}
 		r.bind(c.root, macro.Item.Name, macroSpace, binding{def: def})
 	}
 	return c.Crate

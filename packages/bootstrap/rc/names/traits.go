@@ -36,12 +36,16 @@ func (r *Resolver) TraitItems(owner *defs.Def, at syntax.Node, name syntax.Ident
 	return items
 }
 
-// implementedTrait returns the trait of the innermost impl around an item, which is in scope without an import.
-func (r *Resolver) implementedTrait(def *defs.Def) *defs.Def {
+func enclosingImpl(def *defs.Def) *defs.Def {
 	for def != nil && def.Kind != defs.Impl {
 		def = def.Parent
 	}
-	if def == nil || traitOf(def) == nil {
+	return def
+}
+
+// implementedTrait returns the trait of the innermost impl around an item, which is in scope without an import.
+func (r *Resolver) implementedTrait(def *defs.Def) *defs.Def {
+	if def = enclosingImpl(def); def == nil || traitOf(def) == nil {
 		return nil
 	}
 	return r.Path(def, traitOf(def)).Def

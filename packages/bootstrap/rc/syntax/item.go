@@ -52,6 +52,15 @@ type Item struct {
 	Tokens     []Token // Its text, as input for attribute and derive macros. Expansion clears it.
 }
 
+// Nodes converts a list of items.
+func Nodes(items []*Item) []Node {
+	list := make([]Node, len(items))
+	for i, item := range items {
+		list[i] = item
+	}
+	return list
+}
+
 // ItemKind is a pointer to one of the types named …Item, or to a MacroCall.
 type ItemKind any
 

@@ -29,13 +29,23 @@ func Lex(file *File, edition Edition) []Token {
 			l.skipLine()
 		}
 	}
-	return l.group(0)
+	return l.all()
 }
 
 // LexAt reads generated text, and gives all of its tokens one span.
 func LexAt(text string, span Span) []Token {
 	l := lexer{text: text, context: span.Context, fixed: &span}
-	return l.group(0)
+	return l.all()
+}
+
+// spareStack saves each lexer from growing a stack of its own.
+var spareStack []Token
+
+func (l *lexer) all() []Token {
+	l.stack = spareStack
+	tokens := l.group(0)
+	spareStack = l.stack
+	return tokens
 }
 
 func (l *lexer) peek(ahead int) byte {

@@ -71,9 +71,11 @@ func (p *Parser) endStmt(first *Token, stmt Stmt, inBlock bool) Stmt {
 	switch stmt := stmt.(type) {
 	case *ExprStmt:
 		stmt.Semicolon = semicolon
-		call := StmtMacro(stmt)
-		// At the end of a block, `m!()` is an expression and `m! {}` is statements.
-		if call != nil && inBlock && !semicolon && p.AtEnd() && call.Args.Kind != Braces {
+		call, _ := stmt.Expr.(*MacroCall)
+		if call != nil && semicolon {
+			call.Role = StmtsRole
+		} else if call != nil && inBlock && p.AtEnd() && call.Args.Kind != Braces && !first.IsFragment("stmt") {
+			// At the end of a block, `m!()` is an expression and `m! {}` is statements.
 			call.Role = ExprRole
 		}
 		complete = complete || call != nil || isBlockLike(stmt.Expr)

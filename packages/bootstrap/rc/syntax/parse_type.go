@@ -164,7 +164,7 @@ func (p *Parser) typeWith(plus bool) Type {
 // atDyn reports whether the keyword `dyn` is next. In edition 2015 it may also be a name.
 func (p *Parser) atDyn() bool {
 	next := p.Peek(1)
-	return p.is("dyn") && (p.Token.IsKeyword() || next.beginsBound() && !next.isAny("::", "<", "<<"))
+	return p.is("dyn") && (p.Token.IsKeyword() || next.beginsBound() && !next.isAny("::", "<", "<<", "const"))
 }
 
 // moreBounds parses the rest of `A + B`, a trait object without `dyn`.
@@ -213,7 +213,7 @@ func (p *Parser) abi() string {
 }
 
 func (t *Token) beginsBound() bool {
-	return t.beginsPath() || t.Kind == LifetimeToken || t.Kind == Parens || t.IsFragment("ty") || t.isMaybeConst() ||
+	return t.beginsPath() || t.Kind == LifetimeToken || t.Kind == Parens || t.isMaybeConst() ||
 		t.isAny("?", "~", "for", "const", "use")
 }
 
