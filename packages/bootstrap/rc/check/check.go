@@ -24,7 +24,8 @@ type Checker struct {
 	names    defs.Names
 	bodies   map[*defs.Def]*thir.Body
 	failures map[*defs.Def]*syntax.Error
-	active   map[*defs.Def]bool // The items that are being checked.
+	active   map[*defs.Def]bool              // The items that are being checked.
+	features map[*defs.Crate]map[string]bool // The unstable features that each crate enables.
 }
 
 // New returns a checker for the solver's program.
@@ -36,6 +37,7 @@ func New(solver *solve.Solver) *Checker {
 		bodies:   map[*defs.Def]*thir.Body{},
 		failures: map[*defs.Def]*syntax.Error{},
 		active:   map[*defs.Def]bool{},
+		features: map[*defs.Crate]map[string]bool{},
 	}
 }
 
@@ -88,7 +90,13 @@ func (c *Checker) Body(def *defs.Def) *thir.Body {
 
 func (c *Checker) check(root *defs.Def) {
 	c.active[root] = true
-	defer delete(c.active, root)
+	complete := false
+	defer func() {
+		delete(c.active, root)
+		if !complete { // No later phase may see a tree that lacks captures.
+			delete(c.bodies, root)
+		}
+	}()
 	b := newBody(c, root)
 	tree := b.item()
 	// The analysis of one closure may ask for the captures of an earlier one, so the trees are published first.
@@ -97,6 +105,7 @@ func (c *Checker) check(root *defs.Def) {
 		c.bodies[nested.Def] = nested
 	}
 	capture.Analyze(captureContext{b}, tree)
+	complete = true
 }
 
 // Hidden returns the type behind an opaque type, as types.Later asks.

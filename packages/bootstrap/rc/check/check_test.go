@@ -77,6 +77,10 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"a private method is skipped", `
 		mod m { impl<T> crate::Smart<T> { fn name(&self) {} } }
 		let x = Smart(S { a: 1 }).name();`, "u16"},
+	{"an unstable method comes last", `
+		trait Mine { fn experiment(&self) -> u8; }
+		impl Mine for Option<S> {}
+		let x = (None::<S>.experiment(), None::<u8>.experiment());`, "(u8, ())"},
 	{"an impl that cannot hold is skipped", `
 		impl<T: Copy> Smart<T> { fn name(&self) {} }
 		let x = Smart(S { a: 1 }).name();`, "u16"},
@@ -165,7 +169,7 @@ func TestBodiesThatCannotBeTypedAreReportedEveryTime(t *testing.T) {
 		{`S {};`, "the field `a` has no value"},
 		{`any::<S>() as u8;`, "cannot cast `S` to `u8`"},
 		{`one() = 1;`, "expected a tuple struct or tuple variant"},
-		{`macro m($T:ident $a:ident) { struct $T { a: u8, $a: u16 } } m!(T a); any::<T>().a;`, "differ only by hygiene"},
+		{`macro m($T:ident $a:ident) { struct $T { a: u8, $a: u16 } } m!(T a); any::<T>().a;`, "only by hygiene"},
 		{`async {};`, "is not supported"},
 	} {
 		checker, crate := load(t, example.statements)

@@ -51,8 +51,8 @@ func (b *body) mergeValue(m *merge, value *thir.Expr) {
 	m.values = append(m.values, value)
 }
 
-// upperBound makes two different functions into pointers. Otherwise it coerces the new value to the old type, or failing
-// that, all earlier values to the new type.
+// upperBound makes two different functions into pointers. Otherwise it coerces the new value to the old type, or
+// failing that, all earlier values to the new type.
 func (b *body) upperBound(earlier []*thir.Expr, old *types.Type, value *thir.Expr) *types.Type {
 	common := b.resolve(value.Type)
 	if isFunction(old) && isFunction(common) && !b.infer.Unify(old, common) {

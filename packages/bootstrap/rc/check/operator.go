@@ -95,7 +95,8 @@ func (b *body) rightOperand(at syntax.Node, o *operator, e syntax.Expr) (result,
 	return result, b.builtinResult(o, behindSharedRef(left), behindSharedRef(b.resolve(right)))
 }
 
-// builtinResult applies the rule for scalars, which settles `1 + x` although many impls match. It returns nil for others.
+// builtinResult applies the rule for scalars, which settles `1 + x` although many impls match.
+// It returns nil for other operands.
 func (b *body) builtinResult(o *operator, left, right *types.Type) *types.Type {
 	integers := left.IsInteger() && right.IsInteger()
 	switch {

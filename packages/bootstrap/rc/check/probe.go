@@ -159,7 +159,7 @@ func (p *probe) tryStep(s step, stableOnly bool) pick {
 func (p *probe) choose(candidates []candidate, self *types.Type, stableOnly bool) (chosen candidate) {
 	for _, c := range candidates {
 		switch {
-		case !p.applies(c, self) || stableOnly && isUnstable(c.item, p.root.Crate):
+		case !p.applies(c, self) || stableOnly && p.isUnstable(c.item):
 		case chosen.item == nil:
 			chosen = c
 		case chosen.item == c.item:
@@ -219,13 +219,32 @@ func (p *probe) isHiddenByEdition(trait *defs.Def, self *types.Type) bool {
 }
 
 // isUnstable reports whether an item of another crate needs a feature that this crate has not enabled.
-func isUnstable(item *defs.Def, user *defs.Crate) bool {
-	for def := item; def != nil && def.Crate != user && !def.Attrs.Has("stable"); def = def.Parent {
+func (p *probe) isUnstable(item *defs.Def) bool {
+	user := p.root.Crate
+	if item.Crate == user {
+		return false
+	}
+	feature := featureOf(item)
+	if feature == "" {
+		return false
+	}
+	if p.features[user] == nil {
+		p.features[user] = map[string]bool{}
+		for _, enabled := range user.Root.Attrs.List("feature") {
+			p.features[user][enabled.Name] = true
+		}
+	}
+	return !p.features[user][feature]
+}
+
+// featureOf returns the feature that an item needs or inherits, or "" if it is stable.
+func featureOf(item *defs.Def) string {
+	for def := item; def != nil && !def.Attrs.Has("stable"); def = def.Parent {
 		for _, entry := range def.Attrs.List("unstable") {
 			if entry.Name == "feature" {
-				return !user.Root.Attrs.HasWord("feature", entry.Value)
+				return entry.Value
 			}
 		}
 	}
-	return false
+	return ""
 }

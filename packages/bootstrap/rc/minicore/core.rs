@@ -188,6 +188,8 @@ pub mod option {
 
     #[lang = "Option"] pub enum Option<T> { #[lang = "None"] None, #[lang = "Some"] Some(T) }
 
+    impl<T> Option<T> { #[unstable(feature = "experiment")] pub fn experiment(self) {} }
+
     impl<T> FromResidual<()> for Option<T> { fn from_residual(_: ()) -> Self { None } }
     impl<T> Try for Option<T> {
         type Output = T;
