@@ -65,8 +65,9 @@ func (p *Phases) Captures(closure *defs.Def) (types.ClosureKind, types.Args) {
 
 // Options says what a session reads.
 type Options struct {
-	Source      string // The directory of Rust's patched source.
-	Crates      string // The crate table.
+	Source      string         // The directory of Rust's patched source.
+	Crates      string         // The crate table.
+	MoreCrates  []*crates.Spec // Rows to add to it.
 	Musl        bool
 	Edition     syntax.Edition // Of a file that is not in the table; 2024 by default.
 	Test        bool           // A file is compiled with cfg(test), into a program that runs one of its tests.
@@ -92,7 +93,7 @@ func New(options Options) (*Session, error) {
 	if options.Musl {
 		libc = "musl"
 	}
-	loader := crates.NewLoader(table, options.Source, libc)
+	loader := crates.NewLoader(append(table, options.MoreCrates...), options.Source, libc)
 	loader.MacroServer = options.MacroServer
 	return &Session{Connect(loader.Names), options, loader, map[string]int{}, map[*defs.Crate][]*defs.Def{}}, nil
 }

@@ -4,6 +4,7 @@ package driver
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -25,6 +26,19 @@ type Tools struct {
 	Libgcc   string   // The directory of libgcc.a and crtbegin.o.
 	Loader   string   // The dynamic loader, or "" for a static executable.
 	Link     []string // More arguments for the linker.
+}
+
+// FindLibraries fills in the paths that are not set: as on Debian for glibc, and as in our images for musl.
+func (t *Tools) FindLibraries(musl bool) {
+	if musl {
+		t.Libc = cmp.Or(t.Libc, "/usr/lib")
+	} else {
+		t.Libc = cmp.Or(t.Libc, "/usr/lib/x86_64-linux-gnu")
+		t.Loader = cmp.Or(t.Loader, "/lib64/ld-linux-x86-64.so.2")
+	}
+	if found, _ := filepath.Glob("/usr/lib/gcc/x86_64-*linux*/*/libgcc.a"); len(found) > 0 {
+		t.Libgcc = cmp.Or(t.Libgcc, filepath.Dir(found[len(found)-1]))
+	}
 }
 
 // passes lists the commands that turn IR into an object. Each reads the output of the one before.

@@ -84,7 +84,7 @@ func parse(args []string) *command {
 		os.Exit(2)
 	}
 	c.crate, c.name = flags.Arg(0), flags.Arg(1)
-	c.findLibraries()
+	c.findDirectories()
 	return c
 }
 
@@ -138,20 +138,14 @@ func parseEdition(year string) (syntax.Edition, error) {
 	return 0, fmt.Errorf("there is no edition %q; use 2015, 2018, 2021 or 2024", year)
 }
 
-// findLibraries fills in the directories that were not given, as they are on Debian.
-func (c *command) findLibraries() {
-	tools := &c.tools
+// findDirectories fills in those that were not given.
+func (c *command) findDirectories() {
 	if c.Musl {
-		tools.Libc = cmp.Or(tools.Libc, inWork("musl"), "/usr/lib")
-	} else {
-		tools.Libc = cmp.Or(tools.Libc, "/usr/lib/x86_64-linux-gnu")
-		tools.Loader = cmp.Or(tools.Loader, "/lib64/ld-linux-x86-64.so.2")
+		c.tools.Libc = cmp.Or(c.tools.Libc, inWork("musl"))
 	}
-	if found, _ := filepath.Glob("/usr/lib/gcc/x86_64-*linux*/*/libgcc.a"); len(found) > 0 {
-		tools.Libgcc = cmp.Or(tools.Libgcc, filepath.Dir(found[len(found)-1]))
-	}
+	c.tools.FindLibraries(c.Musl)
 	if caches, err := os.UserCacheDir(); err == nil {
-		tools.Cache = cmp.Or(tools.Cache, filepath.Join(caches, "rc"))
+		c.tools.Cache = cmp.Or(c.tools.Cache, filepath.Join(caches, "rc"))
 	}
 }
 
