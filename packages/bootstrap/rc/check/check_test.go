@@ -74,6 +74,9 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"an inherent method comes first", `let x = S { a: 1 }.name();`, "u16"},
 	{"a bound gives a parameter its methods", `fn f<T: Into<u64>>(t: T) { let x = t.into(); }`, "u64"},
 	{"an earlier step comes first", `impl Name for Smart<S> {} let x = Smart(S { a: 1 }).name();`, "u8"},
+	{"a method whose result does not exist is skipped", `
+		impl<T> Smart<T> { fn name(&self) -> <T as IntoIterator>::IntoIter where T: Iterator { loop {} } }
+		let x = Smart(S { a: 1 }).name();`, "u16"},
 	{"a private method is skipped", `
 		mod m { impl<T> crate::Smart<T> { fn name(&self) {} } }
 		let x = Smart(S { a: 1 }).name();`, "u16"},

@@ -184,6 +184,9 @@ func (p *probe) applies(c candidate, self *types.Type) (ok bool) {
 			return
 		case parent.Kind == defs.Impl:
 			p.infer.RequirePredicates(p.name, parent, args)
+			if !p.isPath { // An inherent method does not apply if its result names an impl that does not exist.
+				p.infer.Normalize(p.name, p.items.Signature(c.item).Result().Subst(args))
+			}
 		case c.bound == nil && !p.infer.MayHold(types.Implements(parent, args[:len(parent.Params)]...)):
 			return
 		}

@@ -101,6 +101,10 @@ type projected struct {
 // project returns the normalized value of a projection whose arguments are resolved and normalized.
 func (in *Infer) project(alias *types.Type) (value *types.Type, result answer) {
 	if s := in.Solver; !alias.Has(types.HasVar) {
+		// The value is found without a look at the impl's bounds, but they can rule out a method.
+		if in.owner != nil && in.evaluate(items.TraitOf(alias.Def, alias.Args)) == no {
+			return nil, no
+		}
 		known := compute(s, s.projections, in.query(alias), projecting, s.projectClosed)
 		return known.value, known.result
 	}
