@@ -130,7 +130,8 @@ func (t *Table) Impls(goal types.Predicate, from *defs.Crate) (impls []*Impl) {
 	}
 	for _, list := range [][]*Impl{index.blanket, specific} {
 		for _, impl := range list {
-			if slices.EqualFunc(impl.Args, goal.Args, resembles) && (from == nil || t.crateIndex(from).sees[impl.Def.Crate]) {
+			if slices.EqualFunc(impl.Args, goal.Args, resembles) &&
+				(from == nil || t.crateIndex(from).sees[impl.Def.Crate]) {
 				impls = append(impls, impl)
 			}
 		}
@@ -141,8 +142,7 @@ func (t *Table) Impls(goal types.Predicate, from *defs.Crate) (impls []*Impl) {
 // mentions reports whether a type names anything from a crate. By the orphan rule, a goal without variables must do
 // so to match one of that crate's impls.
 func mentions(t *types.Type, crate *defs.Crate) bool {
-	return t.Def != nil && t.Def.Crate == crate ||
-		slices.ContainsFunc(t.Args, func(arg *types.Type) bool { return mentions(arg, crate) })
+	return t.Any(func(part *types.Type) bool { return part.Def != nil && part.Def.Crate == crate })
 }
 
 // resembles is a quick test that a type in an impl's header must pass to match t.

@@ -41,7 +41,7 @@ func TestWrittenTypesMeanWhatTheyDoInRustc(t *testing.T) {
 		"fn it<T: From<T::Item> + Iterator>(_: T::Item) {}":               "fn(<T as Iterator>::Item)",
 		"fn it<F>(_: F::Output) where F: Fn(u8) {}":                       "fn(<F as FnOnce<(u8,)>>::Output)",
 		"trait T: Iterator { fn it(_: Self::Item); }":                     "fn(<Self as Iterator>::Item)",
-		"fn it(_: &(dyn Sync + Fn() -> u8 + Send + Sync)) {}":             "fn(&dyn Fn<()> + Output = u8 + Send + Sync)",
+		"fn it(_: &(dyn Sync + Fn() -> ! + Send + Sync)) {}":              "fn(&dyn Fn<()> + Output = ! + Send + Sync)",
 		"trait T: Iterator<Item = u8> {} fn it(_: &dyn T<Item = u8>) {}":  "fn(&dyn T)",
 		"enum E<T> { it(T, *mut Self) }":                                  "fn(T, *mut E<T>) -> E<T>",
 		`unsafe extern "C" { fn it(_: u8, ...); }`:                        `unsafe extern "C" fn(u8, ...)`,
@@ -58,7 +58,8 @@ func TestBadSignaturesAreReportedAndNotGuessed(t *testing.T) {
 }
 
 func TestBodiesMayAssumeImplicitAndImpliedBounds(t *testing.T) {
-	expect(t, func(table *Table, def *defs.Def) any { return table.Elaborate(table.Predicates(def)) }, map[string]string{
+	assumed := func(table *Table, def *defs.Def) any { return table.Elaborate(table.Predicates(def)) }
+	expect(t, assumed, map[string]string{
 		"fn it<A, B>() where B: ?Sized {}":                  "A: Sized",
 		"trait T: Copy { fn it(); }":                        "Self: Copy; Self: T; Self: Clone; Self: Sized",
 		"trait T = Send; fn it<A: T>() {}":                  "A: Sized; A: T; A: Send",
@@ -77,7 +78,8 @@ func TestALibraryDoesNotSeeTheImplsOfItsUsers(t *testing.T) {
 	names, crate := minicore.Load(t, "struct S; impl PartialEq<S> for u8 {}")
 	table := New(names)
 	goal := types.Implements(table.Lang("eq"), types.U8, types.Intern(types.Type{Kind: types.Var}))
-	if inCore, inUser := table.Impls(goal, goal.Def.Crate), table.Impls(goal, crate); len(inCore) != 1 || len(inUser) != 2 {
+	inCore, inUser := table.Impls(goal, goal.Def.Crate), table.Impls(goal, crate)
+	if len(inCore) != 1 || len(inUser) != 2 {
 		t.Errorf("core sees %d impls and its user %d, want 1 and 2", len(inCore), len(inUser))
 	}
 }

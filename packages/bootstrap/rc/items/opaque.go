@@ -40,7 +40,7 @@ func MayDefine(body, opaque *defs.Def) bool {
 	case defs.AssocType:
 		return body.Parent == declarer.Parent && body.Kind != defs.AssocType
 	case defs.TypeAlias:
-		return slices.Contains(body.Defines, declarer)
+		return declarer.Parent == body || slices.Contains(body.Defines, declarer)
 	}
 	return body == declarer
 }

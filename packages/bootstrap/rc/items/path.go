@@ -53,7 +53,7 @@ func (s *Scope) resolvedType(path *syntax.Path, res defs.Res, last int, inExpr b
 	case def == nil:
 		syntax.Fail(path, "`%s` is not a type", segment.Name)
 	case res.IsSelf:
-		s.sawLifetime = s.sawLifetime || slices.ContainsFunc(writtenGenerics(def).Params, isLifetime)
+		s.sawLifetime = s.sawLifetime || hasLifetimeParams(def)
 		return s.table.TypeOf(def)
 	}
 	switch def.Kind {
@@ -76,7 +76,11 @@ func (s *Scope) resolvedType(path *syntax.Path, res defs.Res, last int, inExpr b
 	return nil
 }
 
-func isLifetime(param *syntax.GenericParam) bool { return param.Kind == syntax.LifetimeParam }
+func hasLifetimeParams(def *defs.Def) bool {
+	return slices.ContainsFunc(writtenGenerics(def).Params, func(param *syntax.GenericParam) bool {
+		return param.Kind == syntax.LifetimeParam
+	})
+}
 
 // shorthand finds the associated type of `T::name` or `Self::name`, and the arguments of its trait.
 // The base is a type parameter or an impl.
@@ -123,10 +127,12 @@ func (t *Table) assocOfParam(owner, param *defs.Def, name string) (*defs.Def, ty
 
 func (t *Table) hasAssoc(trait *defs.Def, name string) bool {
 	s := t.Scope(trait, nil)
-	return MemberType(trait, name) != nil || slices.ContainsFunc(s.boundsOn(trait.Params[0]), func(b *syntax.Bound) bool {
-		super := s.traitOf(b)
-		return super != nil && t.hasAssoc(super, name)
-	})
+	for _, bound := range s.boundsOn(trait.Params[0]) {
+		if super := s.traitOf(bound); super != nil && t.hasAssoc(super, name) {
+			return true
+		}
+	}
+	return MemberType(trait, name) != nil
 }
 
 func lastSegment(path *syntax.Path) syntax.Segment { return path.Segments[len(path.Segments)-1] }

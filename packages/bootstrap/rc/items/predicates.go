@@ -65,9 +65,13 @@ func (t *Table) Implied(p types.Predicate) []types.Predicate {
 	}))
 	for i := range implied {
 		implied[i] = implied[i].Subst(p.Args)
-		implied[i].HasLifetime = p.HasLifetime
+		implied[i].HasLifetime = p.HasLifetime && (implied[i].HasLifetime || implied[i].Args.Key().Any(takesLifetime))
 	}
 	return implied
+}
+
+func takesLifetime(t *types.Type) bool {
+	return t.Kind == types.Ref || t.Kind == types.Dyn || t.Def != nil && hasLifetimeParams(t.Def)
 }
 
 // Elaborate returns the predicates and all that they imply, each once.
@@ -77,7 +81,9 @@ func (t *Table) Elaborate(predicates []types.Predicate) []types.Predicate {
 
 // DirectSupertraits returns the supertraits that p's trait names, in source order.
 func (t *Table) DirectSupertraits(p types.Predicate) []types.Predicate {
-	return slices.DeleteFunc(t.Implied(p), func(q types.Predicate) bool { return q.Equals != nil || q.Self() != p.Self() })
+	return slices.DeleteFunc(t.Implied(p), func(q types.Predicate) bool {
+		return q.Equals != nil || q.Self() != p.Self()
+	})
 }
 
 // Supertraits returns p, and then all its supertraits.

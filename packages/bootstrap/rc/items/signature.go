@@ -95,7 +95,9 @@ func (t *Table) computeSignature(def *defs.Def) *types.Type {
 	if fn.Async {
 		syntax.Fail(def, "`async fn` is not supported")
 	}
-	written := syntax.FnType{Unsafe: fn.Unsafe, ABI: fn.ABI, Params: fn.Params, Variadic: fn.Variadic, Result: fn.Result}
+	written := syntax.FnType{
+		Unsafe: fn.Unsafe, ABI: fn.ABI, Params: fn.Params, Variadic: fn.Variadic, Result: fn.Result,
+	}
 	if def.Foreign != nil {
 		written.Unsafe, written.ABI = !fn.Safe, def.Foreign.Kind.(*syntax.ForeignItem).ABI
 	}

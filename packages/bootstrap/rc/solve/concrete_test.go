@@ -6,6 +6,7 @@ import (
 
 	"rc/defs"
 	"rc/minicore"
+	"rc/syntax"
 	"rc/types"
 )
 
@@ -42,6 +43,18 @@ func TestCallsReachTheMostSpecificImpl(t *testing.T) {
 	}
 }
 
+func TestAChoiceThatRestsOnWhatIsErasedIsRefused(t *testing.T) {
+	for impls, want := range map[string]string{
+		"impl<T> A for T {} impl<T: Copy + Send> A for T {}":  "specializing on an auto trait is not supported",
+		"impl A for fn(&u8) {} impl A for fn(&'static u8) {}": "no single impl proves `fn(&u8): A`",
+	} {
+		s, self, find := loadType(t, "trait A { fn f() {} } "+impls, "fn(&u8)")
+		if err := syntax.Catch(func() { s.Resolve(find("f"), types.Args{self}) }); err == nil || err.Message != want {
+			t.Errorf("%s: got %v, want %s", impls, err, want)
+		}
+	}
+}
+
 func TestValuesAreCopiedAndDroppedAsTheirPartsDemand(t *testing.T) {
 	const source = "use core::{cell::*, mem::*}; struct D; impl Drop for D {} struct Tail<T: ?Sized>(u8, T);"
 	type properties struct{ copy, unsized, drop, cell bool }
@@ -56,7 +69,8 @@ func TestValuesAreCopiedAndDroppedAsTheirPartsDemand(t *testing.T) {
 		"dyn Send":                  {unsized: true, drop: true, cell: true},
 	} {
 		s, of, _ := loadType(t, source, written)
-		if got := (properties{s.IsCopy(nil, of), !s.IsSized(nil, of), s.NeedsDrop(nil, of), !s.IsFreeze(nil, of)}); got != want {
+		got := properties{s.IsCopy(nil, of), !s.IsSized(nil, of), s.NeedsDrop(nil, of), !s.IsFreeze(nil, of)}
+		if got != want {
 			t.Errorf("%s: got %+v, want %+v", written, got, want)
 		}
 	}

@@ -55,6 +55,11 @@ func TestBoundsInferExactlyWhatTheyDoInRustc(t *testing.T) {
 			"fn caller<'a>() where u32: From<&'a u8> {} fn goal<X>() where u32: From<X> {}", "&u8"},
 		{"clauses that differ in lifetimes are one",
 			"fn caller<'a, 'b, T: A<&'a u8> + A<&'b u8>>() {} fn goal<T: A<X>, X>() {}", "T, &u8"},
+		{"a supertrait without the lifetime is global",
+			"trait L<'a>: From<u8> {} fn caller<'a>() where u32: L<'a> {} fn goal<X>() where u32: From<X> {}", "?0"},
+		{"bounds that normalize to the same are one",
+			"trait B: A<Self::Y> { type Y; } trait C { type Z: B<Y = u8> + A<u8>; } " +
+				"fn caller<T: C>() {} fn goal<T: C<Z: A<X>>, X>() {}", "T, u8"},
 		{"a growing goal is ambiguous",
 			"impl<T, X> A<S<X>> for S<T> where S<S<T>>: A<X> {} impl<T> A<u8> for S<T> {} " +
 				"fn goal<X, Y>() where S<X>: A<Y> {}", "?0, ?1"},
@@ -66,7 +71,8 @@ func TestBoundsInferExactlyWhatTheyDoInRustc(t *testing.T) {
 		{"a where-clause does not guess Self",
 			"fn caller<T: Iterator<Item = u8>>() {} fn goal<X: Iterator<Item = Y>, Y>() {}", "?0, ?1"},
 		{"an object has its supertraits", "fn goal<X, Y>() where dyn Fn(u8) -> i8: FnOnce(X) -> Y {}", "u8, i8"},
-		{"a later goal wakes an earlier one", "fn goal<X: Fn() -> Y, Y>() where fn(fn() -> u8): Fn(X) {}", "fn() -> u8, u8"},
+		{"a later goal wakes an earlier one",
+			"fn goal<X: Fn() -> Y, Y>() where fn(fn() -> u8): Fn(X) {}", "fn() -> u8, u8"},
 		{"a struct unsizes by its last field",
 			"struct D<T: ?Sized>(u8, T); fn goal<X>() where D<[i8; 2]>: core::marker::Unsize<D<[X]>> {}", "i8"},
 	} {

@@ -45,7 +45,8 @@ func (in *Infer) define(opaque, value *types.Type) bool {
 	}
 	in.hidden = append(in.hidden, hiddenType{opaque, value})
 	for _, bound := range in.Solver.Items.DeclaredBounds(opaque.Def) {
-		bound = instantiateBound(bound, opaque).Map(func(t *types.Type) *types.Type { return replace(t, opaque, value) })
+		bound = instantiateBound(bound, opaque)
+		bound = bound.Map(func(t *types.Type) *types.Type { return replace(t, opaque, value) })
 		if bound.Equals != nil {
 			bound.Equals = in.open(bound.Equals)
 		}

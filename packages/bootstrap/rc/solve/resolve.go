@@ -102,15 +102,28 @@ func (s *Solver) inheritedFrom(impl *items.Impl, declared *defs.Def, goal types.
 }
 
 // specializes reports whether one impl applies to strictly fewer types than another.
-// Two that differ only in lifetimes or auto traits cover each other here, so neither is chosen.
+// Two that differ only in lifetimes cover each other here, so neither is chosen.
 func (s *Solver) specializes(specific, general *items.Impl) bool {
 	key := [2]*defs.Def{specific.Def, general.Def}
 	result, known := s.specializing[key]
 	if !known {
 		result = s.covers(general, specific) && (items.IsDefault(general.Def) || !s.covers(specific, general))
+		if result && s.countAutoBounds(specific) > s.countAutoBounds(general) {
+			syntax.Fail(specific.Def, "specializing on an auto trait is not supported")
+		}
 		s.specializing[key] = result
 	}
 	return result
+}
+
+// countAutoBounds counts the bounds of an impl that the solver takes for granted.
+func (s *Solver) countAutoBounds(impl *items.Impl) (count int) {
+	for _, p := range s.Items.Predicates(impl.Def) {
+		if types.IsAutoTrait(p.Def) && p.Def.Lang != "freeze" {
+			count++
+		}
+	}
+	return count
 }
 
 // covers reports whether the general impl applies wherever the specific one does.

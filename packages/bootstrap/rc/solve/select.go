@@ -77,12 +77,25 @@ func (in *Infer) assemble(goal types.Predicate) (candidates []candidate) {
 		}
 	}
 	for _, source := range assumptionSources {
-		for i, assumption := range in.assumptions(source, goal) {
-			if in.would(func() bool { return in.matchAssumption(source, assumption, goal) }) {
+		candidates = append(candidates, in.assembleAssumed(source, goal)...)
+	}
+	return candidates
+}
+
+// assembleAssumed lists the assumptions from one source that match. Those that normalize to the same count once.
+func (in *Infer) assembleAssumed(source source, goal types.Predicate) (candidates []candidate) {
+	var seen types.Args
+	for i, assumption := range in.assumptions(source, goal) {
+		in.Probe(func() {
+			if !in.matchAssumption(source, assumption, goal) {
+				return
+			}
+			if matched := in.Resolve(goal.Key()); !slices.Contains(seen, matched) {
+				seen = append(seen, matched)
 				global := source == fromClause && isGlobal(assumption)
 				candidates = append(candidates, candidate{source: source, index: int32(i), global: global})
 			}
-		}
+		})
 	}
 	return candidates
 }
