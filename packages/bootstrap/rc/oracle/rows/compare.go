@@ -28,6 +28,9 @@ type Comparison struct {
 // Total is the number of bodies that were compared.
 func (c *Comparison) Total() int { return c.Agreeing + c.Differing + c.Failing + c.Missing }
 
+// Checker returns the typed tree of a definition, or why it has none.
+type Checker func(*defs.Def) (*thir.Body, *syntax.Error)
+
 // outcome is what rc made of one definition.
 type outcome struct {
 	*Item
@@ -36,7 +39,7 @@ type outcome struct {
 }
 
 // Run compares some definitions of a crate with rustc's items. If they are all of them, no item may be left over.
-func (c *Comparison) Run(theirs []*Item, ours []*defs.Def, all bool, typed func(*defs.Def) (*thir.Body, *syntax.Error)) {
+func (c *Comparison) Run(theirs []*Item, ours []*defs.Def, all bool, typed Checker) {
 	c.unpaired = map[string][]*Item{}
 	for _, item := range theirs {
 		c.unpaired[item.Key] = append(c.unpaired[item.Key], item)
@@ -50,7 +53,7 @@ func (c *Comparison) Run(theirs []*Item, ours []*defs.Def, all bool, typed func(
 		body, failure := typed(def)
 		if failure != nil {
 			failing = append(failing, outcome{&Item{Key: keyOf(def), Position: def.Where().String()}, def, failure})
-		} else if item := newItem(keyOf(def), p.body(body)); !c.takeEqual(item) {
+		} else if item := newItem(keyOf(def), p.body(body)); !item.isTrivial() && !c.takeEqual(item) {
 			differing = append(differing, outcome{item, def, nil})
 		}
 	}
@@ -130,7 +133,7 @@ func (c *Comparison) report(o outcome) {
 		c.describe(theirs, o)
 	case isDerived(o.def):
 		c.Uncompared++
-	case o.def.Kind != defs.AnonConst: // rustc has no body for some of these, such as a bare parameter.
+	case o.def.Kind != defs.AnonConst: // rustc's may have been trivial.
 		c.Differing++
 		c.Findings.Add("only rc has the body", fmt.Sprint(o.Position, " ", o.def))
 	}

@@ -15,12 +15,13 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 )
 
 // Version is part of the names of stored rows. Increase it when the reduction of rustc's dump changes.
-const Version = "1"
+const Version = "2"
 
 // Fact is the part of a row that must agree.
 type Fact struct{ Kind, Detail, Type string }
@@ -46,6 +47,13 @@ type Item struct {
 // anonymous ends the key of an array length, a discriminant or the like.
 const anonymous = "::{constant}"
 
+// isTrivial reports whether an item is an anonymous constant for which rc needs no body: a literal, a name, or an end
+// that rustc adds to the range of a pattern type.
+func (item *Item) isTrivial() bool {
+	return strings.HasSuffix(item.Key, anonymous) &&
+		(len(item.Rows) <= 1 || strings.HasPrefix(item.Rows[len(item.Rows)-1].Detail, "core::pat::RangePattern::"))
+}
+
 // Bodies counts the item with its closures and const blocks.
 func (item *Item) Bodies() int {
 	count := 1
@@ -60,7 +68,8 @@ func (item *Item) Bodies() int {
 // node is the form that both trees take on their way to rows. One without a kind only holds others.
 type node struct {
 	Row
-	variable any // Identifies the variable that it binds or names.
+	variable any  // Identifies the variable that it binds or names.
+	computed bool // It is a literal that rustc has put in.
 	operands []*node
 }
 
@@ -95,11 +104,11 @@ func (n *node) simplified() *node {
 	switch {
 	case n.Kind == "call" && last.Kind == "function":
 		n.Detail, n.operands = last.Type, n.operands[:len(n.operands)-1]
-	case (n.Kind == "cast" || n.Kind == "coerce") && last.Type == n.Type:
-		return last
-	case n.Kind == "cast" && (last.Kind == "discriminant" || last.Kind == "construct" && len(last.operands) == 0):
+	case n.Kind == "cast" && (last.computed || last.Kind == "construct" && len(last.operands) == 0):
 		n.operands = nil // rustc has replaced the variant by its number.
-	case n.Kind == "binary" && last.Kind == "discriminant":
+	case n.Kind == "binary" && last.computed:
+		return last
+	case (n.Kind == "cast" || n.Kind == "coerce") && last.Type == n.Type:
 		return last
 	case n.Kind == "unary" && n.Detail == "Neg" && last.Kind == "literal":
 		last.Detail = "-" + last.Detail
@@ -110,10 +119,15 @@ func (n *node) simplified() *node {
 		last.operands[0].Kind == "deref":
 		return last.operands[0] // One reborrow of another.
 	case n.Kind == "borrow" && last.Kind == "deref" && last.operands[0].Type == n.Type &&
-		(n.Detail == "shared" || last.operands[0].Kind == "borrow"):
+		(n.Detail == "shared" || !last.operands[0].isPlace()):
 		return last.operands[0]
 	}
 	return n
+}
+
+// isPlace reports whether a node could be moved from, so that it matters whether it is reborrowed.
+func (n *node) isPlace() bool {
+	return slices.Contains([]string{"variable", "static", "field", "index", "deref"}, n.Kind)
 }
 
 // borrow gives the detail of a borrow.

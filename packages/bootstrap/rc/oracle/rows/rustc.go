@@ -21,7 +21,7 @@ type dump struct {
 }
 
 // Reduce reads rustc's dump of a crate. It leaves out the methods of built-in derives, which rc writes in its own way,
-// and anonymous constants that are just a literal. The function source returns the text of a file that the dump names.
+// and trivial anonymous constants. The function source returns the text of a file that the dump names.
 func Reduce(input io.Reader, source func(file string) string) ([]*Item, error) {
 	d := dump{
 		types: map[string]string{}, bodies: map[string]*node{}, nested: map[string]bool{},
@@ -57,7 +57,7 @@ func (d *dump) items(ids []string) (items []*Item) {
 		}
 		isAnonymous := strings.HasSuffix(id, "})")
 		item := newItem(defPath(id)+when(isAnonymous, anonymous), d.bodies[id])
-		if !isAnonymous || len(item.Rows) != 1 || item.Rows[0].Kind != "literal" {
+		if !item.isTrivial() {
 			items = append(items, item)
 		}
 	}

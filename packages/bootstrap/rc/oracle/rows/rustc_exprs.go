@@ -36,7 +36,7 @@ var forms = map[string]struct{ kind, operands, detail string }{
 	"Match":           {"match", "scrutinee arms", ""},
 	"NamedConst":      {"constant", "", ""},
 	"NeverToAny":      {"coerce", "source", ""},
-	"NonHirLiteral":   {"discriminant", "", ""},
+	"NonHirLiteral":   {"literal", "", ""},
 	"PointerCoercion": {"coerce", "source", "cast"},
 	"RawBorrow":       {"borrow", "arg", ""},
 	"Repeat":          {"repeat", "value", ""},
@@ -105,6 +105,9 @@ func (d *dump) expr(v *value) *node {
 	if form.detail != "" {
 		n.Detail = strings.TrimSuffix(kind.field(form.detail).text, "Assign")
 	}
+	if n.Kind == "function" && v.field("ty").text != "FnDef" {
+		n.Kind, n.Detail = "construct", "0" // `Self` as the value of a unit struct.
+	}
 	d.addDetails(n, kind)
 	return n.simplified()
 }
@@ -129,6 +132,9 @@ func (d *dump) addDetails(n *node, kind *value) {
 		n.Detail = applied(defPath(kind.field("def_id").text), reduceTypes(kind.field("args").String()))
 	case "Literal":
 		n.Detail = when(kind.field("neg").text == "true", "-") + reduceLiteral(kind.field("lit").field("node"))
+	case "NonHirLiteral":
+		number, _ := strconv.ParseUint(kind.field("lit").text, 0, 64)
+		n.Detail, n.computed = fmt.Sprint(number), true
 	case "NeverToAny":
 		n.Detail = kind.text
 	case "StaticRef", "ThreadLocalRef":
