@@ -61,18 +61,18 @@ func (w *workspace) examine(measure, list, name string, run examination) error {
 }
 
 func (w *workspace) signatures(list, _ string) error {
-	return w.examine("signatures", list, "", func(_ *crates.Spec, crate *defs.Crate, findings tally.Tally) (count, error) {
+	return w.examine("signatures", list, "", func(_ *crates.Spec, crate *defs.Crate, found tally.Tally) (count, error) {
 		passed := 0
 		failures := driver.Surveys["signatures"].Run(w.session.Phases, crate, "", func(any) { passed++ })
 		for _, failure := range failures {
-			findings.Add(tally.Cause(failure.Message), failure.String())
+			found.Add(tally.Cause(failure.Message), failure.String())
 		}
 		return count{passed: passed, total: passed + len(failures)}, nil
 	})
 }
 
 func (w *workspace) compareTypes(list, name string) error {
-	return w.examine("types", list, name, func(spec *crates.Spec, crate *defs.Crate, findings tally.Tally) (count, error) {
+	return w.examine("types", list, name, func(spec *crates.Spec, crate *defs.Crate, found tally.Tally) (count, error) {
 		theirs, err := w.rustcRows(spec)
 		if err != nil {
 			return count{}, err
@@ -84,13 +84,14 @@ func (w *workspace) compareTypes(list, name string) error {
 				ours = append(ours, def)
 			}
 		}
-		c := rows.Comparison{Findings: findings, Context: w.context, Renames: rows.FindRenames(crate)}
+		c := rows.Comparison{Findings: found, Context: w.context, Renames: rows.FindRenames(crate)}
 		c.Run(theirs, ours, name == "", func(def *defs.Def) (body *thir.Body, failure *syntax.Error) {
 			failure = driver.Guard(func() { body = w.session.Typed(def) })
 			return body, failure
 		})
-		return count{c.Agreeing, c.Total(), fmt.Sprintf("%d differ, %d fail, %d are missing; %d derived ones only type-check",
-			c.Differing, c.Failing, c.Missing, c.Uncompared)}, nil
+		note := fmt.Sprintf("%d differ, %d fail, %d are missing; %d derived ones only type-check",
+			c.Differing, c.Failing, c.Missing, c.Uncompared)
+		return count{c.Agreeing, c.Total(), note}, nil
 	})
 }
 

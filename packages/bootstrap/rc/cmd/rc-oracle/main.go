@@ -14,8 +14,9 @@ const usage = `Usage:
   tools/rc/compare types [OPTIONS] CRATES [NAME]       compare typed trees with rustc's
   tools/rc/progress                                    print the latest count for each step
   tools/rc/progress signatures [OPTIONS] CRATES        resolve all signatures
+  tools/rc/progress programs                           run our own programs on glibc and musl
   tools/rc/progress run-pass [OPTIONS] [PATTERN]       run the run-pass tests that have not run yet
-  tools/rc/model [OPTIONS] [CRATES]                    build crates with a binary rustc; by default, rustc itself
+  tools/rc/model [OPTIONS] [CRATES]                    build crates with a binary rustc; by default, all
 
 CRATES are IDs in crates.tsv or files that end in .rs, with commas between; "standard" is the standard library, and
 "all" is the whole table. NAME is part of a definition's path or of its file's name. PATTERN is a regular expression
@@ -32,6 +33,7 @@ var commands = map[string]struct {
 	"types":      {(*workspace).compareTypes, 1, 2},
 	"progress":   {(*workspace).progress, 0, 0},
 	"signatures": {(*workspace).signatures, 1, 1},
+	"programs":   {(*workspace).programs, 0, 0},
 	"run-pass":   {(*workspace).runPass, 0, 1},
 	"model":      {(*workspace).buildModel, 0, 1},
 }

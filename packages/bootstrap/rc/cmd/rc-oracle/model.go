@@ -5,12 +5,10 @@ package main
 import (
 	"cmp"
 	"fmt"
-
-	"rc/oracle/model"
 )
 
 func (w *workspace) buildModel(list, _ string) error {
-	specs, err := w.choose(cmp.Or(list, model.Compiler))
+	specs, err := w.choose(cmp.Or(list, "all"))
 	if err != nil {
 		return err
 	}
@@ -20,7 +18,13 @@ func (w *workspace) buildModel(list, _ string) error {
 		if err != nil {
 			return err
 		}
-		fmt.Println(path)
+		if spec.Kind == "bin" {
+			fmt.Println(path)
+		}
+		built := count{w.builder.Built(), len(w.builder.Table), "whether it builds std and cargo is not measured"}
+		if err := w.record("model", "crates", built); err != nil {
+			return err
+		}
 	}
 	return nil
 }

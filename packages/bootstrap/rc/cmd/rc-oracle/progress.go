@@ -33,7 +33,8 @@ func (w *workspace) record(measure, subject string, c count) error {
 	if err := os.MkdirAll(w.path("results", measure), 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(w.path("results", measure, subject), fmt.Appendf(nil, "%d %d %q\n", c.passed, c.total, c.note), 0o644)
+	line := fmt.Appendf(nil, "%d %d %q\n", c.passed, c.total, c.note)
+	return os.WriteFile(w.path("results", measure, subject), line, 0o644)
 }
 
 // steps lists what is measured. Its subjects are separated by spaces, and "*" is every crate.
@@ -46,7 +47,7 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"4 our programs on both C libraries", "programs", "gnu musl", "progress programs"},
 	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
 	{"5 library tests", "library", "coretests alloctests", "progress library"},
-	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
+	{"6 calls of macros with equal tokens", "macros", "calls", "compare-macros"},
 }
 
 func (w *workspace) progress(_, _ string) error {

@@ -5,6 +5,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -34,6 +35,17 @@ func (w *workspace) runPass(pattern, _ string) error {
 		return err
 	}
 	return w.runSuite("run-pass", w.path("src/tests/ui"), names, 2015)
+}
+
+// programs runs our own programs in oracle/testdata, on both C libraries.
+func (w *workspace) programs(_, _ string) error {
+	directory := filepath.Join(w.module, "oracle", "testdata")
+	names, err := fs.Glob(os.DirFS(directory), "*.rs")
+	w.selection.All = true
+	for _, w.musl = range []bool{false, true} {
+		err = errors.Join(err, w.runSuite("programs", directory, names, 2024))
+	}
+	return err
 }
 
 // runSuite runs the selected ones of some files in a directory, and reports on those.

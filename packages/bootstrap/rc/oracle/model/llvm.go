@@ -11,12 +11,12 @@ import (
 	"rc/crates"
 )
 
-// Compiler is the ID of rustc's own program in the crate list.
-const Compiler = "rustc_main"
+// compiler is the ID of rustc's own program in the crate list.
+const compiler = "rustc_main"
 
 // linkLLVM adds the wrapper and LLVM to the command that links rustc.
 func (b *Builder) linkLLVM(program *crates.Spec, link *rule) error {
-	if program.ID != Compiler {
+	if program.ID != compiler {
 		return nil
 	}
 	printed, err := exec.Command("llvm-config", "--libdir", "--cxxflags").Output()

@@ -63,11 +63,19 @@ func (b *Builder) Program(crate *crates.Spec, output string) (*exec.Cmd, error) 
 
 // Build compiles a crate, and returns the path of the result.
 func (b *Builder) Build(crate *crates.Spec) (string, error) {
-	return b.Path(crate), b.build(unit{Spec: crate})
+	return b.path(unit{Spec: crate}), b.build(unit{Spec: crate})
 }
 
-// Path returns where Build puts a crate.
-func (b *Builder) Path(crate *crates.Spec) string { return b.path(unit{Spec: crate}) }
+// Built counts the crates that this builder has compiled or found current.
+func (b *Builder) Built() int {
+	built := map[*crates.Spec]bool{}
+	for u, err := range b.results {
+		if err == nil {
+			built[u.Spec] = true
+		}
+	}
+	return len(built)
+}
 
 // Dump brings a file up to date that run derives from what `rustc -Zunpretty=mode` prints about a crate.
 func (b *Builder) Dump(crate *crates.Spec, mode, output string, run func(*exec.Cmd) error) error {

@@ -14,6 +14,9 @@ import (
 	"rc/syntax"
 )
 
+// trapMessage begins what a program prints when it reaches a function that did not compile.
+const trapMessage = "rc could not compile"
+
 // Test is a program in one file.
 type Test struct {
 	Path    string
@@ -60,7 +63,7 @@ func (t Test) Judge(batch *Batch, program string, control func(Test, string) err
 	switch err := t.run(program); {
 	case err == nil:
 		return Result{Passed, trap}
-	case trap != "":
+	case trap != "" && strings.Contains(err.Error(), trapMessage):
 		return Result{NotCompiled, trap}
 	case control(t, program) == nil && t.run(program) != nil:
 		return Result{Omitted, err.Error()}
