@@ -95,6 +95,7 @@ func TestAStaticCanPointToItselfAndToWritableMemory(t *testing.T) {
 func TestAConstantWithoutAValueIsAnErrorWithAPosition(t *testing.T) {
 	for expression, want := range map[string]string{
 		"[1][1]":                         "panics",
+		"const { [()][1] }; 0":           "panics",
 		"TESTED":                         "depends on itself",
 		"endless()":                      "recurses too deeply",
 		"transmute(1u32)":                "cannot transmute",

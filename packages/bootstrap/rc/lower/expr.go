@@ -41,7 +41,9 @@ func (b *builder) into(dest *mir.Place, e *thir.Expr) {
 	case *thir.Return:
 		b.jump(b.breaks[nil], k.Value)
 	default:
-		if value := b.rvalue(e); hasValue(e.Type) {
+		// A constant of type `()` is an assertion, and is kept so that it is evaluated.
+		value := b.rvalue(e)
+		if _, isConstant := value.(*mir.Const); hasValue(e.Type) || isConstant && e.Type == types.Unit {
 			b.Assign(dest, value)
 		}
 	}

@@ -80,8 +80,8 @@ func placeOperand(e *thir.Expr) *thir.Expr {
 
 // bindsInPlace reports whether a pattern has a binding in this mode that is not behind a reference.
 func bindsInPlace(pat *thir.Pat, mode thir.Mode) (found bool) {
-	if binding, ok := pat.Kind.(*thir.BindingPat); ok {
-		return binding.Mode == mode
+	if binding, ok := pat.Kind.(*thir.BindingPat); ok && binding.Mode == mode {
+		return true
 	}
 	if _, ok := pat.Kind.(*thir.DerefPat); ok && !pat.Type.IsBox() {
 		return false

@@ -78,6 +78,7 @@ func TestOnlyConstantsThatCannotFailOrChangeArePromoted(t *testing.T) {
 		"&None::<UnsafeCell<T>>": 1, "&NOTHING": 1, "&const { one() }": 1, "&mut [0; 0]": 1, "let (ref a,) = (1,)": 1,
 		"&n": 0, "&(n + 1)": 0, "&(1 / ZERO)": 0, "&([1][1],)": 0, "&one()": 0, "&|| n": 0, "&UnsafeCell(1)": 0,
 		"&Loud": 0, "&SOMETHING": 0, "&mut 1": 0, "&(one as usize)": 0, "let (ref a, ref mut b) = (1, 2)": 0,
+		"let (ref a, b @ (ref mut c,)) = (1, (2,))": 0,
 	} {
 		if got := occurrences(t, "promoted", "<T, const N: u8>(n: usize) { "+statement+"; }"); got != want {
 			t.Errorf("%s has %d promoted constants, not %d", statement, got, want)
@@ -97,6 +98,8 @@ func TestGraphsHaveTheChecksThatAreNeededAndNoMore(t *testing.T) {
 		{"drop", 0, "<T: Copy>(x: T) {}"},
 		{": bool", 0, "<T>(x: T, n: u8) -> Option<T> { if let 0 = n { return None; } Some(x) }"},
 		{": bool", 1, "<T>(x: T, n: u8) { if let 0 = n { drop(x); } }"},
+		{"= const", 1, "<T>() { const { one(); } }"},
+		{"_1.* = _2.*", 0, "(a: *mut [u8; 99], b: *mut [u8; 99]) { unsafe { *a = *b } }"},
 		{"call", 1, "<T>(freed: Box<T>) -> T { *freed }"},
 		{"call", 0, "(n: [i32; 2]) -> i32 { n[1] / 2 }"},
 		{"call", 4, "(n: &[i32]) -> i32 { n[0] / n[1] }"},

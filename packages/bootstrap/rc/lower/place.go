@@ -133,8 +133,10 @@ func (b *builder) address(place *mir.Place, writable bool) mir.Rvalue {
 // assign evaluates the right side, then the left side, then drops the old value and stores the new one.
 func (b *builder) assign(k *thir.Assign) {
 	drops := b.needsDrop(k.Left.Type)
+	// The two sides can overlap in part, through a union or raw pointers. A primitive is loaded in one piece.
+	mayOverlap := !isPrimitive(k.Left.Type)
 	b.push(forOperands)
-	value := b.pending(k.Right, drops || !isInert(k.Left))
+	value := b.pending(k.Right, drops || mayOverlap || !isInert(k.Left))
 	place := b.place(k.Left)
 	b.pop()
 	if drops {
