@@ -101,5 +101,5 @@ func (b *body) derefStep(at syntax.Node, t *types.Type) adjustment {
 	case t.Kind == types.Var || t.IsScalar() || isSequence(t):
 		return adjustment{}
 	}
-	return adjustment{kind: derefOverloaded, target: b.infer.OverloadedDeref(at, t)}
+	return adjustment{kind: derefOverloaded, target: b.infer.Target(at, b.items.Lang("deref"), t)}
 }

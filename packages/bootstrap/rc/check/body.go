@@ -16,6 +16,7 @@ type body struct {
 	*Checker
 	frame
 	root       *defs.Def
+	enabled    map[string]bool // The crate's unstable features.
 	infer      *solve.Infer
 	scope      *items.Scope
 	variables  map[*defs.Local]*thir.Variable
@@ -40,6 +41,7 @@ func newBody(c *Checker, root *defs.Def) *body {
 		Checker:    c,
 		frame:      frame{owner: root},
 		root:       root,
+		enabled:    c.featuresOf(root.Crate),
 		infer:      infer,
 		scope:      c.items.Scope(root, infer.NewVar),
 		variables:  map[*defs.Local]*thir.Variable{},

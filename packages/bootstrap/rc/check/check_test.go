@@ -16,6 +16,7 @@ import (
 
 // declarations is what all the examples share.
 const declarations = `
+	#![feature(arbitrary_self_types)]
 	use core::{boxed::Box, ops::*};
 	fn boxed<T>(_: T) -> Box<T> { loop {} }
 	fn any<T>() -> T { loop {} }
@@ -70,6 +71,7 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"different functions become pointers", `let x = [one, || 2];`, "[fn() -> u8; 2]"},
 	{"closures come last", `fn f<T>(_: impl Fn(T) -> u8, _: T) {} f(|x| x.a, S { a: 1 });`, "S"},
 	{"dyn gives a closure its signature", `let _: &dyn Fn(S) -> u8 = &|x| x.a;`, "S"},
+	{"so do its supertraits", `trait F: Fn(S) -> u8 {} impl<T: Fn(S) -> u8> F for T {} let _: &dyn F = &|x| x.a;`, "S"},
 	{"an opaque type gives a closure its signature", `fn f() -> impl Fn(S) -> u8 { |x| x.a }`, "S"},
 	{"an inherent method comes first", `let x = S { a: 1 }.name();`, "u16"},
 	{"a bound gives a parameter its methods", `fn f<T: Into<u64>>(t: T) { let x = t.into(); }`, "u64"},
@@ -77,6 +79,9 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"a method whose result does not exist is skipped", `
 		impl<T> Smart<T> { fn name(&self) -> <T as IntoIterator>::IntoIter where T: Iterator { loop {} } }
 		let x = Smart(S { a: 1 }).name();`, "u16"},
+	{"a receiver need not dereference", `
+		struct P; impl Receiver for P { type Target = S; } impl S { fn through(self: P) -> i8 { 1 } }
+		let x = P.through();`, "i8"},
 	{"a private method is skipped", `
 		mod m { impl<T> crate::Smart<T> { fn name(&self) {} } }
 		let x = Smart(S { a: 1 }).name();`, "u16"},
@@ -182,5 +187,13 @@ func TestBodiesThatCannotBeTypedAreReportedEveryTime(t *testing.T) {
 				t.Errorf("%s\ngot  %v\nwant %s", example.statements, failure, example.message)
 			}
 		}
+	}
+}
+
+func TestAFeatureThatChangesWhatCodeMeansIsRefused(t *testing.T) {
+	names, crate := minicore.Load(t, "#![feature(new_range)] fn example() { 0..1; }")
+	failure := syntax.Catch(func() { New(solve.New(items.New(names), nil)).Body(minicore.Find(crate, "example")) })
+	if failure == nil || failure.Message != "the feature `new_range` is not supported" {
+		t.Errorf("got %v", failure)
 	}
 }

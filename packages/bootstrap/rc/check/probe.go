@@ -94,6 +94,8 @@ func (p *probe) search(at syntax.Node) pick {
 		p.addInherent(step.self)
 		if step.self.Kind == types.Ptr {
 			p.addInherent(step.self.Elem()) // For `self: *const Self`.
+		} else if p.enabled["arbitrary_self_types"] && !p.isPath && !p.mayImplement("deref", step.self) {
+			p.addBehindReceiver(step.self)
 		}
 	}
 	for _, item := range p.names.TraitItems(p.owner, at, p.name) {
@@ -108,6 +110,16 @@ func (p *probe) search(at syntax.Node) pick {
 	}
 	syntax.Fail(p.name, "no method or associated item `%s` applies to `%s`", p.name.Name, p.receiver)
 	return pick{}
+}
+
+// addBehindReceiver adds the methods that may take `self: Pointer<Self>`, where the pointer cannot be dereferenced.
+func (p *probe) addBehindReceiver(t *types.Type) {
+	for range autoderefLimit {
+		if t = p.infer.Target(p.name, p.items.Lang("receiver"), t); t == nil || t.IsVar() {
+			return
+		}
+		p.addInherent(t)
+	}
 }
 
 // addInherent adds the items that need no trait in scope: those of inherent impls, dyn types and parameters' bounds.
@@ -219,35 +231,4 @@ func (p *probe) isHiddenByEdition(trait *defs.Def, self *types.Type) bool {
 	old := self.Kind == types.Array && p.name.Edition() < 2021 ||
 		self.IsBox() && self.Elem().Kind == types.Slice && p.name.Edition() < 2024
 	return old && !p.isPath && trait.Attrs.Has("rustc_skip_during_method_dispatch")
-}
-
-// isUnstable reports whether an item of another crate needs a feature that this crate has not enabled.
-func (p *probe) isUnstable(item *defs.Def) bool {
-	user := p.root.Crate
-	if item.Crate == user {
-		return false
-	}
-	feature := featureOf(item)
-	if feature == "" {
-		return false
-	}
-	if p.features[user] == nil {
-		p.features[user] = map[string]bool{}
-		for _, enabled := range user.Root.Attrs.List("feature") {
-			p.features[user][enabled.Name] = true
-		}
-	}
-	return !p.features[user][feature]
-}
-
-// featureOf returns the feature that an item needs or inherits, or "" if it is stable.
-func featureOf(item *defs.Def) string {
-	for def := item; def != nil && !def.Attrs.Has("stable"); def = def.Parent {
-		for _, entry := range def.Attrs.List("unstable") {
-			if entry.Name == "feature" {
-				return entry.Value
-			}
-		}
-	}
-	return ""
 }

@@ -143,6 +143,7 @@ pub mod ops {
 
     #[lang = "deref"]
     pub trait Deref { #[lang = "deref_target"] type Target: ?Sized; fn deref(&self) -> &Self::Target; }
+    #[lang = "receiver"] pub trait Receiver { type Target: ?Sized; }
     #[lang = "deref_mut"] pub trait DerefMut: Deref { fn deref_mut(&mut self) -> &mut Self::Target; }
     impl<T: ?Sized> Deref for &T { type Target = T; fn deref(&self) -> &T { *self } }
     impl<T: ?Sized> Deref for &mut T { type Target = T; fn deref(&self) -> &T { *self } }

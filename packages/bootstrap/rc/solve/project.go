@@ -24,11 +24,10 @@ func (in *Infer) NormalizeArgs(at syntax.Node, args types.Args) types.Args {
 	return args.Map(in.normalize)
 }
 
-// OverloadedDeref returns the Target of a type that may implement Deref, or nil.
-func (in *Infer) OverloadedDeref(at syntax.Node, t *types.Type) (target *types.Type) {
-	deref := in.Solver.Items.Lang("deref")
-	if in.evaluate(types.Implements(deref, t)) == no || !in.Try(func() bool {
-		target = in.Normalize(at, types.NewProjection(items.MemberType(deref, "Target"), types.Args{t}))
+// Target returns the Target of a type that may implement a trait, which is Deref or Receiver; or nil.
+func (in *Infer) Target(at syntax.Node, trait *defs.Def, t *types.Type) (target *types.Type) {
+	if in.evaluate(types.Implements(trait, t)) == no || !in.Try(func() bool {
+		target = in.Normalize(at, types.NewProjection(items.MemberType(trait, "Target"), types.Args{t}))
 		return in.SolveNew()
 	}) {
 		return nil
