@@ -12,6 +12,7 @@ import (
 
 const usage = `Usage:
   tools/rc/compare types [OPTIONS] CRATES [NAME]       compare typed trees with rustc's
+  tools/rc/compare macros [OPTIONS] [CRATES]           compare the output of procedural macros that rc has compiled
   tools/rc/progress                                    print the latest count for each step
   tools/rc/progress signatures [OPTIONS] CRATES        resolve all signatures
   tools/rc/progress programs                           run our own programs on glibc and musl
@@ -31,6 +32,7 @@ var commands = map[string]struct {
 	least, most int
 }{
 	"types":      {(*workspace).compareTypes, 1, 2},
+	"macros":     {(*workspace).compareMacros, 0, 1},
 	"progress":   {(*workspace).progress, 0, 0},
 	"signatures": {(*workspace).signatures, 1, 1},
 	"programs":   {(*workspace).programs, 0, 0},
