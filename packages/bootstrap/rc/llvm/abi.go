@@ -156,7 +156,7 @@ func classify(l *layout.Layout, offset int, classes *[2]string) bool {
 func (f *function) send(v value, how passing) []register {
 	switch how.mode {
 	case indirect:
-		if v.copyOnly {
+		if v.needsCopy() {
 			v = f.copyOf(v)
 		}
 		return []register{f.addressOf(v, 0), v.metadata}[:len(how.kinds)]

@@ -107,7 +107,7 @@ func (f *function) location(at syntax.Span) register {
 func (f *function) callAddress(address register, abi *convention, c call) value {
 	var args []register
 	if abi.result.mode == indirect {
-		if !c.target.hasAddress() || c.target.copyOnly {
+		if !c.target.hasAddress() || c.target.needsCopy() {
 			c.target = f.temporary(c.target.Layout)
 		}
 		args = abi.result.appendTo(args, f.send(c.target, abi.result))

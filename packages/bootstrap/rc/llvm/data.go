@@ -122,7 +122,7 @@ func (f *function) constant(memory *mono.Memory, l *layout.Layout) value {
 		v.parts[i] = literal(scalar, bits)
 	}
 	if l.InMemory || len(pointers) > 0 {
-		return value{Layout: l, base: f.address(f.symbol, memory), copyOnly: true}
+		return value{Layout: l, base: f.address(f.symbol, memory), readOnly: true}
 	}
 	return v
 }

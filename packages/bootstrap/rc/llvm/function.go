@@ -33,7 +33,9 @@ type function struct {
 const longestChain = 4
 
 func (g *Generator) newFunction(s *Symbol) *function {
-	return &function{Generator: g, symbol: s, layouts: map[*types.Type]*layout.Layout{}, conditions: map[register]register{}}
+	return &function{
+		Generator: g, symbol: s, layouts: map[*types.Type]*layout.Layout{}, conditions: map[register]register{},
+	}
 }
 
 // defineFunction writes only the blocks that a jump reaches. So, as in rustc, nothing is instantiated for a branch
@@ -106,12 +108,21 @@ func (f *function) statement(stmt mir.Stmt) {
 		target := f.place(stmt.Result)
 		f.assign(stmt.Result, target, f.call(callee, call{stmt.Span, args, target}))
 	case *mir.Drop:
-		t := f.layout(f.body.TypeOf(stmt.Place)).Type
-		if glue := f.program.DropGlue(t); glue != nil {
-			pointer := f.reference(f.place(stmt.Place), f.layout(types.NewPtr(t, true)))
-			f.callInstance(glue, call{args: []value{pointer}, target: value{Layout: f.layout(types.Unit)}})
-		}
+		f.drop(stmt.Place)
 	}
+}
+
+func (f *function) drop(place *mir.Place) {
+	glue := f.program.DropGlue(f.layout(f.body.TypeOf(place)).Type)
+	if glue == nil {
+		return
+	}
+	v := f.place(place)
+	if v.needsCopy() { // As in rustc, a misaligned field is moved before it is dropped.
+		v = f.copyOf(v)
+	}
+	pointer := f.reference(v, f.layout(types.NewPtr(v.Type, true)))
+	f.callInstance(glue, call{args: []value{pointer}, target: value{Layout: f.layout(types.Unit)}})
 }
 
 // assign gives a value to a place, which was evaluated to target. The value may have been built there already.

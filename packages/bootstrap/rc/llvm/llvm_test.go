@@ -27,8 +27,15 @@ func TestCodeMeansWhatTheSourceSays(t *testing.T) {
 		{"a cyclic static", "static S: L = L(&S); struct L(&'static L);", `<\{ptr @_test.S`, "constant"},
 		{
 			"a branch on a constant",
-			"fn f() { g::<true>() } fn g<const B: bool>() { if !B { dead() } else { live() } } fn dead() {} fn live() {}",
+			`fn f() { g::<true>() } fn g<const B: bool>() { if !B { dead() } else { live() } }
+			fn dead() {} fn live() {}`,
 			"define .*live", "dead",
+		},
+		{
+			"a misaligned field is moved before it is dropped",
+			`fn f(p: &mut P) { p.1 = D(1) } #[repr(packed)] struct P(u8, D); struct D(u64);
+			impl Drop for D { fn drop(&mut self) {} }`,
+			`drop_glue\S*\(ptr %s`, "could not",
 		},
 		{
 			"a transmute between sizes",

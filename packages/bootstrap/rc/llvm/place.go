@@ -82,7 +82,9 @@ func (f *function) reference(place value, pointer *layout.Layout) value {
 }
 
 func (f *function) field(v value, offset int, l *layout.Layout) value {
-	v.copyOnly = v.copyOnly || v.Pack > 0
+	if v.Pack > 0 && (v.aligned == 0 || v.Pack < v.aligned) {
+		v.aligned = v.Pack
+	}
 	if offset > 0 && l.Tail != nil && l.Tail.Kind == types.Dyn {
 		_, align := f.sizeAndAlign(l, v.metadata)
 		v.base, offset = f.advance(v.base, f.alignUp(word(offset), f.packed(align, v.Pack)), 1), 0

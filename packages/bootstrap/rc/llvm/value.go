@@ -66,7 +66,13 @@ type value struct {
 	base     register
 	offset   int
 	metadata register // The length or vtable of an unsized place.
-	copyOnly bool     // Its memory is constant or misaligned, so a callee must not get that address.
+	readOnly bool     // It is in a constant.
+	aligned  int      // Inside a packed struct: the alignment that is certain. Otherwise 0.
+}
+
+// needsCopy reports whether a callee, which may write to the value and borrow it, cannot be given its address.
+func (v value) needsCopy() bool {
+	return v.readOnly || v.Tail == nil && 0 < v.aligned && v.aligned < v.Align
 }
 
 func (v value) hasAddress() bool { return v.base.text != "" }

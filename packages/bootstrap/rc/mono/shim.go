@@ -94,7 +94,8 @@ func (w *shimWriter) method(trait, name string) *defs.Def {
 }
 
 func (w *shimWriter) call(result *mir.Place, def *defs.Def, generics types.Args, args ...mir.Operand) {
-	w.Emit(&mir.Call{Span: w.at, Result: result, Callee: &mir.ZeroSized{Type: types.NewFnDef(def, generics)}, Args: args})
+	callee := &mir.ZeroSized{Type: types.NewFnDef(def, generics)}
+	w.Emit(&mir.Call{Span: w.at, Result: result, Callee: callee, Args: args})
 }
 
 func (w *shimWriter) borrow(place *mir.Place) *mir.Place {
@@ -139,14 +140,9 @@ func (w *shimWriter) drop(self *mir.Place, t *types.Type) {
 
 func (w *shimWriter) dropFields(self *mir.Place, t *types.Type, variant int) {
 	for i, field := range w.Solver.Fields(nil, t, variant) {
-		if !w.Solver.NeedsDrop(nil, field) {
-			continue
+		if w.Solver.NeedsDrop(nil, field) {
+			w.Emit(&mir.Drop{Place: self.Field(variant, i, field)})
 		}
-		place := self.Field(variant, i, field)
-		if pack := w.Layouts.Of(t).Pack; pack > 0 && pack < w.Layouts.Of(field).Align {
-			place = w.Compute(field, place) // A destructor needs an aligned value.
-		}
-		w.Emit(&mir.Drop{Place: place})
 	}
 }
 
@@ -172,7 +168,8 @@ func (w *shimWriter) dropElements(self *mir.Place, elem *types.Type) {
 	w.If(w.Compute(types.BoolType, &mir.Binary{Op: syntax.Lt, Left: index, Right: length}), next, done)
 	w.Block = next
 	w.Emit(&mir.Drop{Place: self.With(mir.Step{Kind: mir.Index, Index: int(index.Local), Type: elem})})
-	w.Assign(index, &mir.Binary{Op: syntax.Add, Left: index, Right: &mir.Scalar{Type: types.Usize, Bits: syntax.U128(1)}})
+	one := &mir.Scalar{Type: types.Usize, Bits: syntax.U128(1)}
+	w.Assign(index, &mir.Binary{Op: syntax.Add, Left: index, Right: one})
 	w.Goto(test)
 	w.Block = done
 }
