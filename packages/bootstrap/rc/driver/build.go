@@ -4,9 +4,13 @@ package driver
 
 import (
 	"errors"
+	"fmt"
 	"hash/crc32"
+	"maps"
+	"os"
 	"runtime"
 	"slices"
+	"strings"
 	"sync"
 
 	"rc/defs"
@@ -23,7 +27,7 @@ func (s *Session) Generate(crate *defs.Crate) (program *llvm.Program, traps []Fa
 		switch {
 		case symbol.Failure == nil:
 		case symbol.Static != nil: // Reading a static cannot trap.
-			err = errors.Join(err, errors.New(newFailure(symbol.Static.String(), symbol.Static, symbol.Failure).String()))
+			err = errors.Join(err, fmt.Errorf("%s", newFailure(symbol.Static.String(), symbol.Static, symbol.Failure)))
 		default:
 			traps = append(traps, newFailure(symbol.Instance.String(), symbol.Instance.Def, symbol.Failure))
 		}
@@ -31,10 +35,33 @@ func (s *Session) Generate(crate *defs.Crate) (program *llvm.Program, traps []Fa
 	return program, traps, err
 }
 
-func (s *Session) mainOf(crate *defs.Crate) *llvm.Symbol {
-	if s.Test {
-		return s.Generator.TestMain(Tests(crate))
+// CheckTraps fails unless a file lists each trap. A line of that file begins with a function's path, without generic
+// arguments, and may go on with a reason. Without a file, no trap is allowed.
+func CheckTraps(traps []Failure, file string) (err error) {
+	var list []byte
+	if file != "" {
+		if list, err = os.ReadFile(file); err != nil {
+			return err
+		}
 	}
+	unlisted := map[string]bool{}
+	for _, trap := range traps {
+		path, _, _ := strings.Cut(trap.Name, "<")
+		unlisted[path] = true
+	}
+	for line := range strings.Lines(string(list)) {
+		if words := strings.Fields(line); len(words) > 0 {
+			delete(unlisted, words[0])
+		}
+	}
+	if len(unlisted) == 0 {
+		return nil
+	}
+	return errors.New("these functions did not compile; if they never run, list them in a file and give -traps FILE\n" +
+		strings.Join(slices.Sorted(maps.Keys(unlisted)), "\n"))
+}
+
+func (s *Session) mainOf(crate *defs.Crate) *defs.Def {
 	if crate.Root.Attrs.Has("no_main") {
 		return nil
 	}
@@ -42,17 +69,7 @@ func (s *Session) mainOf(crate *defs.Crate) *llvm.Symbol {
 	if main == nil || main.Kind != defs.Fn {
 		syntax.Fail(crate.Root, "there is no function `main`, and rc builds only programs")
 	}
-	return s.Generator.Main(main)
-}
-
-// Tests lists a crate's #[test] functions, except those that are ignored.
-func Tests(crate *defs.Crate) (tests []*defs.Def) {
-	for _, def := range crate.Defs {
-		if def.Kind == defs.Fn && def.Attrs.Has("test") && !def.Attrs.Has("ignore") {
-			tests = append(tests, def)
-		}
-	}
-	return tests
+	return main
 }
 
 // rootsOf lists the exported items of a crate and of all that it depends on.
@@ -145,7 +162,8 @@ func (b *Batch) Build(program *llvm.Program, output string) error {
 	if err != nil {
 		return err
 	}
-	return b.tools.link(program, slices.Concat([]string{object, "--start-lib"}, b.objects, []string{"--end-lib"}), output)
+	objects := slices.Concat([]string{object, "--start-lib"}, b.objects, []string{"--end-lib"})
+	return b.tools.link(program, objects, output)
 }
 
 func (b *Batch) share(symbols []*llvm.Symbol) error {

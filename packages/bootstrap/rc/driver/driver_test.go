@@ -2,6 +2,8 @@ package driver
 
 import (
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -27,6 +29,24 @@ func TestASurveyReportsEveryFailureWithTheCommonestKindFirst(t *testing.T) {
 	if passed != 1 || len(lines) != 5 || !strings.HasPrefix(lines[0], "2 times") ||
 		!strings.Contains(lines[1], "test.rs:1:") || !strings.Contains(lines[3], "test::rare") {
 		t.Errorf("%d passed, and the report is\n%s", passed, report)
+	}
+}
+
+func TestABuildFailsUnlessEachTrapIsListed(t *testing.T) {
+	list := filepath.Join(t.TempDir(), "traps")
+	if err := os.WriteFile(list, []byte("# c::g\n\nc::f is never called\n"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, test := range []struct {
+		trap, file string
+		allowed    bool
+	}{
+		{"c::f<u8>", list, true}, {"c::f", "", false}, {"c::f", list + "-missing", false},
+		{"c::f2", list, false}, {"c::g", list, false},
+	} {
+		if err := CheckTraps([]Failure{{Name: test.trap}}, test.file); (err == nil) != test.allowed {
+			t.Errorf("%s with the list %q: got %v", test.trap, test.file, err)
+		}
 	}
 }
 

@@ -40,7 +40,8 @@ func panicOrigin() string {
 		if frame.Function == "runtime.gopanic" {
 			places = nil
 		} else if strings.HasPrefix(frame.Function, "rc/") && len(places) < shown {
-			places = append(places, fmt.Sprintf("%s/%s:%d", path.Base(path.Dir(frame.File)), path.Base(frame.File), frame.Line))
+			directory, file := path.Split(frame.File)
+			places = append(places, fmt.Sprintf("%s/%s:%d", path.Base(directory), file, frame.Line))
 		}
 	}
 	return strings.Join(places, ", ")

@@ -70,7 +70,6 @@ type Options struct {
 	MoreCrates  []*crates.Spec // Rows to add to it.
 	Musl        bool
 	Edition     syntax.Edition // Of a file that is not in the table; 2024 by default.
-	Test        bool           // A file is compiled with cfg(test), into a program that runs one of its tests.
 	MacroServer []string       // The command that runs procedural macros.
 }
 
@@ -117,6 +116,6 @@ func (s *Session) loadFile(path, name string) (*defs.Crate, error) {
 	s.loads[name]++
 	return s.Loader.LoadProgram(&crates.Spec{
 		ID: fmt.Sprintf("%s@file%d", name, s.loads[name]), Name: name, Kind: "bin",
-		Root: path, Edition: cmp.Or(s.Edition, 2024), Test: s.Test,
+		Root: path, Edition: cmp.Or(s.Edition, 2024),
 	})
 }

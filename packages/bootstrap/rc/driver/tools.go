@@ -66,7 +66,8 @@ func (t *Tools) compile(symbols []*llvm.Symbol) (string, error) {
 	}
 	for _, command := range t.passes() {
 		if data, err = t.run(data, command); err != nil {
-			return "", errors.Join(fmt.Errorf("%w\nIts input is in %s.ll", err, stem), os.WriteFile(stem+".ll", text, 0o666))
+			err = fmt.Errorf("%w\nIts input is in %s.ll", err, stem)
+			return "", errors.Join(err, os.WriteFile(stem+".ll", text, 0o666))
 		}
 	}
 	unfinished := fmt.Sprintf("%s.%d", stem, os.Getpid())

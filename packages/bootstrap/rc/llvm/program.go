@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"rc/defs"
-	"rc/layout"
 	"rc/mono"
 	"rc/types"
 )
@@ -27,7 +26,8 @@ var allocatorFunctions = []string{"alloc", "dealloc", "realloc", "alloc_zeroed",
 func (g *Generator) Roots(crate *defs.Crate) (roots []*defs.Def) {
 	for _, def := range crate.Defs {
 		if (def.Kind == defs.Fn || def.Kind == defs.Static) && def.Foreign == nil &&
-			(mono.LinkName(def) != "" || def.Attrs.Has("used")) && len(g.program.Solver.Items.Generics(def).Params) == 0 {
+			(mono.LinkName(def) != "" || def.Attrs.Has("used")) &&
+			len(g.program.Solver.Items.Generics(def).Params) == 0 {
 			roots = append(roots, def)
 		}
 	}
@@ -35,7 +35,7 @@ func (g *Generator) Roots(crate *defs.Crate) (roots []*defs.Def) {
 }
 
 // Program writes everything that main and the roots reach. With #![no_main], main is nil.
-func (g *Generator) Program(main *Symbol, roots []*defs.Def) *Program {
+func (g *Generator) Program(main *defs.Def, roots []*defs.Def) *Program {
 	exports := map[string]*Symbol{"__rust_no_alloc_shim_is_unstable_v2": g.emptyFunction()}
 	var pending []*Symbol
 	for _, def := range roots {
@@ -51,7 +51,7 @@ func (g *Generator) Program(main *Symbol, roots []*defs.Def) *Program {
 		}
 	}
 	if main != nil {
-		exports["main"] = main
+		exports["main"] = g.entry(main)
 	}
 	for _, name := range slices.Sorted(maps.Keys(exports)) {
 		pending = append(pending, exports[name])
@@ -87,39 +87,14 @@ func (g *Generator) emptyFunction() *Symbol {
 	return f.symbol
 }
 
-// The parameters of C's main.
-var argc, argv = register{"i32", "%argc"}, register{"ptr", "%argv"}
-
-// Main writes an entry point that runs a function.
-func (g *Generator) Main(main *defs.Def) *Symbol {
-	f := g.newFunction(&Symbol{Name: "rc.main"})
-	f.start(main)
-	f.finish("i32", []register{argc, argv})
-	return f.symbol
-}
-
-// TestMain writes an entry point that runs the test whose path is the last argument, or else exits with status 2.
-func (g *Generator) TestMain(tests []*defs.Def) *Symbol {
-	f := g.newFunction(&Symbol{Name: "rc.main"})
-	strcmp := f.symbol.use(g.external("strcmp", externalFunction))
-	wanted := f.read("ptr", f.advance(argv, f.operate("sub", argc, argc.with(1)), layout.Word))
-	for i, test := range tests {
-		path := g.address(f.symbol, mono.Text(test.String()+"\x00"))
-		order := f.compute("i32", "call i32 %s(%s, %s)", strcmp.text, wanted, path)
-		f.emit("br %s, label %%run%d, label %%skip%[2]d\nrun%[2]d:", f.compare("eq", order, order.with(0)), i)
-		f.start(test)
-		f.emit("skip%d:", i)
-	}
-	f.emit("ret i32 2")
-	f.finish("i32", []register{argc, argv})
-	return f.symbol
-}
-
-// start hands a function to the lang item `start`, and returns its status. The 0 makes std ignore SIGPIPE.
-func (f *function) start(main *defs.Def) {
-	solver, item := f.program.Solver, types.NewFnDef(main, nil)
-	start := f.program.Resolve(solver.Items.Lang("start"), types.Args{solver.Signature(nil, item).Result()})
-	status := f.compute("i64", "call i64 %s(%s, %s, %s, i8 0)", f.address(f.symbol, start).text,
-		f.address(f.symbol, f.program.FnPointer(item)), f.convert(argc, u32, usize), argv)
+// entry writes C's main, which hands Rust's to the lang item `start`. The last argument makes std ignore SIGPIPE.
+func (g *Generator) entry(main *defs.Def) *Symbol {
+	f, solver, item := g.newFunction(&Symbol{Name: "rc.main"}), g.program.Solver, types.NewFnDef(main, nil)
+	start := g.program.Resolve(solver.Items.Lang("start"), types.Args{solver.Signature(nil, item).Result()})
+	argc, argv := register{"i32", "%argc"}, register{"ptr", "%argv"}
+	status := f.compute("i64", "call i64 %s(%s, %s, %s, i8 0)", g.address(f.symbol, start).text,
+		g.address(f.symbol, g.program.FnPointer(item)), f.convert(argc, u32, usize), argv)
 	f.emit("ret %s", f.convert(status, usize, u32))
+	f.finish("i32", []register{argc, argv})
+	return f.symbol
 }

@@ -26,18 +26,12 @@ func (c *command) build(session *driver.Session) error {
 		return err
 	case c.verb == "ir":
 		name := strings.ReplaceAll(c.name, "::", ".")
-		symbols := slices.DeleteFunc(program.Symbols, func(s *llvm.Symbol) bool { return !strings.Contains(s.Name, name) })
-		_, err = os.Stdout.Write(llvm.Module(symbols, false))
+		unwanted := func(s *llvm.Symbol) bool { return !strings.Contains(s.Name, name) }
+		_, err = os.Stdout.Write(llvm.Module(slices.DeleteFunc(program.Symbols, unwanted), false))
 		return err
-	case len(traps) > 0 && !c.allowTraps:
-		return fmt.Errorf("%d of the functions did not compile; with -allow-traps, they fail only if they run", len(traps))
 	}
-	for _, test := range driver.Tests(crate) {
-		if test.Attrs.Has("should_panic") {
-			fmt.Printf("%s\tshould_panic\n", test)
-		} else {
-			fmt.Println(test)
-		}
+	if err := driver.CheckTraps(traps, c.traps); err != nil {
+		return err
 	}
 	return c.tools.Build(program, c.output)
 }

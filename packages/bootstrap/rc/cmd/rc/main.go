@@ -41,7 +41,8 @@ type command struct {
 	verb, crate, name       string
 	output, profile, macros string
 	examples                int
-	print, allowTraps       bool
+	traps                   string
+	print                   bool
 }
 
 func main() {
@@ -110,9 +111,8 @@ func (c *command) flags() *flag.FlagSet {
 		return err
 	})
 	flags.BoolVar(&c.Musl, "musl", false, "compile for musl instead of glibc")
-	flags.BoolVar(&c.Test, "test", false, "list a file's tests, and build a program that runs the one that it is given")
 	flags.StringVar(&c.output, "o", "a.out", "the `file` to build")
-	flags.BoolVar(&c.allowTraps, "allow-traps", false, "build a program even if some of its functions do not compile")
+	flags.StringVar(&c.traps, "traps", "", "a `file` that lists the functions which need not compile, one path a line")
 	flags.BoolVar(&c.tools.Optimize, "O", false, "inline small functions, and allocate registers well")
 	flags.StringVar(&c.tools.LLVM, "llvm", inWork("bin"), "the `directory` of opt, llc and ld.lld")
 	flags.StringVar(&c.tools.Cache, "cache", "", "the `directory` of compiled objects (default ~/.cache/rc)")
