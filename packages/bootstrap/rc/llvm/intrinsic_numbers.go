@@ -103,7 +103,8 @@ func (in *intrinsic) atomics() bool {
 		in.emit("store atomic %s, %s %s, align %d", in.arg(1), in.arg(0), ordering, in.subject().Size)
 	case "cxchg", "cxchgweak":
 		old, success := in.arg(1), orderings[in.generics[1].Bits.Lo]
-		pair := in.compute("{"+old.kind+", i1}", "cmpxchg %s, %s, %s %s %s", in.arg(0), old, in.arg(2), success, ordering)
+		pair := in.compute("{"+old.kind+", i1}", "cmpxchg %s, %s, %s %s %s",
+			in.arg(0), old, in.arg(2), success, ordering)
 		in.giveWithFlag(old.kind, pair)
 	default:
 		if name == "xadd" || name == "xsub" {

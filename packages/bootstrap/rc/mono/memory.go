@@ -84,5 +84,6 @@ func (p *Program) TypeConstant(intrinsic *Instance) *Memory {
 // Location returns a core::panic::Location: a file name, which a NUL follows, then a line and a column of 32 bits.
 func (p *Program) Location(at syntax.Span) *Memory {
 	position := at.CallSite().Lo.Position()
-	return words().pointer(Text(position.File + "\x00")).word(len(position.File)).word(position.Line | position.Column<<32)
+	file := words().pointer(Text(position.File + "\x00")).word(len(position.File))
+	return file.word(position.Line | position.Column<<32)
 }

@@ -23,9 +23,11 @@ func TestTypeNamesAreSpelledAsRustcDoes(t *testing.T) {
 	for source, want := range map[string]string{
 		"mod m { pub struct S<T, A = u8>(T, A); } type X = m::S<(i8,)>;": "test::m::S<(i8,)>",
 		"struct S<'a>(&'a u8); type X = *const [S<'static>; 2];":         "*const [test::S<'_>; 2]",
-		"type X = dyn Iterator<Item = u8> + Send;":                       "dyn core::iter::Iterator<Item = u8> + core::marker::Send",
-		"type X = dyn Fn(u8) -> bool;":                                   "dyn core::ops::Fn(u8) -> bool",
-		"trait T { fn f(); } impl T for u8 { fn f() { struct X; } }":     "<u8 as test::T>::f::X",
+
+		"type X = dyn Iterator<Item = u8> + Send;": "dyn core::iter::Iterator<Item = u8> + core::marker::Send",
+		"type X = dyn Fn(u8) -> bool;":             "dyn core::ops::Fn(u8) -> bool",
+
+		"trait T { fn f(); } impl T for u8 { fn f() { struct X; } }": "<u8 as test::T>::f::X",
 	} {
 		if p, find := load(t, source); p.TypeName(find("X")) != want {
 			t.Errorf("got %s, want %s", p.TypeName(find("X")), want)

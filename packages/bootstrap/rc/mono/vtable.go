@@ -87,7 +87,8 @@ func (p *Program) VtableMemory(v *Vtable) *Memory {
 		for _, s := range p.slotsOf(v.Trait.Def) {
 			switch args := p.Solver.ConcreteArgs(s.args, v.Trait.WithSelf(v.Type).Args); {
 			case s.def.Kind == defs.Trait:
-				memory.pointer(p.vtable(v.Type, types.Intern(types.Type{Kind: types.DynTrait, Def: s.def, Args: args[1:]})))
+				super := types.Intern(types.Type{Kind: types.DynTrait, Def: s.def, Args: args[1:]})
+				memory.pointer(p.vtable(v.Type, super))
 			case p.Solver.PredicatesHold(s.def, args):
 				memory.pointer(p.vtableMethod(s.def, args))
 			default: // As in rustc, a method whose where-clauses fail is left out. Nothing can call it.
