@@ -157,19 +157,27 @@ func (s *Solver) Metadata(t *types.Type) *types.Type { return s.tailMetadata(s.T
 // Discriminants returns the discriminant of each variant, truncated to the size of its type.
 func (s *Solver) Discriminants(enum *defs.Def) []syntax.Uint128 {
 	values, known := s.discriminants[enum]
-	if known {
-		return values
+	if !known {
+		for _, variant := range enum.Children {
+			values = append(values, s.Discriminant(variant).Bits)
+		}
+		s.discriminants[enum] = values
 	}
-	of := s.Items.DiscriminantType(s.Items.TypeOf(enum))
-	next := types.NewValue(of, syntax.Uint128{})
-	for _, variant := range enum.Children {
-		if written := variant.Node.(*syntax.Variant).Discriminant; written != nil {
-			if next = s.Normalize(nil, s.Items.Scope(variant, nil).Const(written, of)); next.Kind != types.Value {
+	return values
+}
+
+// Discriminant returns one variant's discriminant, as a Value. It evaluates only the nearest written one, so that
+// another may refer to it: `B = Self::A as isize + 2`.
+func (s *Solver) Discriminant(variant *defs.Def) *types.Type {
+	of := s.Items.DiscriminantType(s.Items.TypeOf(variant.Parent))
+	for i, earlier := range slices.Backward(variant.Parent.Children[:variant.Index+1]) {
+		if written := earlier.Node.(*syntax.Variant).Discriminant; written != nil {
+			value := s.Normalize(nil, s.Items.Scope(earlier, nil).Const(written, of))
+			if value.Kind != types.Value {
 				syntax.Fail(written, "the discriminant depends on a parameter")
 			}
+			return value.Plus(variant.Index - i)
 		}
-		values, next = append(values, next.Bits), next.Plus(1)
 	}
-	s.discriminants[enum] = values
-	return values
+	return types.NewValue(of, syntax.U128(uint64(variant.Index)))
 }
