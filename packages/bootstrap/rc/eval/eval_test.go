@@ -15,7 +15,7 @@ import (
 
 const declarations = `
 use core::mem::{size_of, transmute};
-#[repr(i8)] enum Sign { Minus = -1, Zero }
+#[repr(i8)] enum Sign { Minus = -1, Plus = Sign::Minus as i8 + 2 }
 union Bytes { whole: u32, parts: [u8; 4] }
 struct Tailed<T: ?Sized>(u8, T);
 trait Base { fn get(&self) -> u32; }
@@ -53,6 +53,7 @@ func TestConstantsHaveTheValuesThatRustDefines(t *testing.T) {
 		{"-1i8 as u32", math.MaxUint32},
 		{"-1 < 1 && 255u8 > 1", 1},
 		{"Sign::Minus", -1},
+		{"Sign::Plus", 1},
 		{"300.5 as u8", 255},
 		{"-1.0 / 0.0", math.MinInt64},
 		{"0.0 / 0.0 != 0.0 / 0.0", 1},

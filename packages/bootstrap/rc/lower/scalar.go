@@ -123,6 +123,11 @@ func (b *builder) cast(operand *thir.Expr, to *types.Type) mir.Rvalue {
 	case from.Kind == types.Opaque || !to.IsScalar():
 		return b.operand(operand) // Between an opaque type and its hidden type.
 	case from.IsEnum():
+		// A named variant needs no layout, so one discriminant can be defined by another.
+		if adt, ok := operand.Kind.(*thir.Adt); ok && len(adt.Fields) == 0 {
+			value := b.solver.Discriminant(from.Def.Children[adt.Variant])
+			return &mir.Cast{Kind: mir.Convert, Operand: scalar(value.Args[0], value.Bits)}
+		}
 		return &mir.Discriminant{Place: b.place(operand)}
 	case from.Kind == types.FnDef:
 		reified := &mir.Cast{Kind: mir.FnPointer, Operand: b.operand(operand)}
