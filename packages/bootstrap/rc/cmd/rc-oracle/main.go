@@ -17,6 +17,7 @@ const usage = `Usage:
   tools/rc/progress signatures [OPTIONS] CRATES        resolve all signatures
   tools/rc/progress programs                           run our own programs on glibc and musl
   tools/rc/progress run-pass [OPTIONS] [PATTERN]       run the run-pass tests that have not run yet
+  tools/rc/progress library [OPTIONS] [PATTERN]        run the tests of core and alloc that have not run yet
   tools/rc/model [OPTIONS] [CRATES]                    build crates with a binary rustc; by default, all
 
 CRATES are IDs in crates.tsv or files that end in .rs, with commas between; "standard" is the standard library, and
@@ -37,6 +38,7 @@ var commands = map[string]struct {
 	"signatures": {(*workspace).signatures, 1, 1},
 	"programs":   {(*workspace).programs, 0, 0},
 	"run-pass":   {(*workspace).runPass, 0, 1},
+	"library":    {(*workspace).libraryTests, 0, 1},
 	"model":      {(*workspace).buildModel, 0, 1},
 }
 

@@ -1,0 +1,166 @@
+// Package library runs the tests of core and alloc in Rust's source, compiled by rc.
+//
+// It needs no libtest. Each #[test] function is exported under a number, and a generated program calls the one that
+// its argument names. Every test gets its own process, since a panic aborts.
+package library
+
+import (
+	"errors"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"rc/crates"
+	"rc/defs"
+	"rc/driver"
+	"rc/oracle/suite"
+	"rc/syntax"
+)
+
+// Suites names the directories under library/ that hold tests. They are also the IDs of their crates.
+var Suites = []string{"coretests", "alloctests"}
+
+// Crates describes the suites, and what they need besides the standard library.
+func Crates() []*crates.Spec {
+	vendored := func(name, version string, deps ...string) *crates.Spec {
+		return &crates.Spec{
+			ID: name, Name: name, Edition: 2021, Root: "library/vendor/" + name + "-" + version + "/src/lib.rs",
+			Cfgs: []string{`feature="alloc"`}, Deps: dependencies(deps...),
+		}
+	}
+	specs := []*crates.Spec{
+		vendored("rand_core", "0.9.3"),
+		vendored("rand", "0.9.2", "rand_core"),
+		vendored("rand_xorshift", "0.4.0", "rand_core"),
+		{ID: "test", Name: "test", Edition: 2024, Root: "test.rs", Source: "//! Only benchmarks use this crate."},
+	}
+	for _, name := range Suites {
+		specs = append(specs, &crates.Spec{
+			ID: name, Name: name, Edition: 2024, Root: "library/" + name + "/tests/lib.rs", Test: true,
+			Deps: dependencies("rand", "rand_xorshift"),
+		})
+	}
+	return specs
+}
+
+func dependencies(ids ...string) (deps []crates.Dep) {
+	for _, id := range ids {
+		deps = append(deps, crates.Dep{Name: id, ID: id})
+	}
+	return deps
+}
+
+// Test is one #[test] function.
+type Test struct {
+	def    *defs.Def
+	number int
+}
+
+// List returns a crate's tests by their paths.
+func List(crate *defs.Crate) map[string]Test {
+	tests := map[string]Test{}
+	for _, def := range crate.Defs {
+		if def.Kind == defs.Fn && def.Attrs.Has("test") {
+			tests[def.String()] = Test{def, len(tests)}
+		}
+	}
+	return tests
+}
+
+// omissions lists the tests that lack an #[ignore], although they need something that we cut.
+var omissions = []struct {
+	names  *regexp.Regexp
+	reason string
+}{
+	{
+		regexp.MustCompile(`^alloctests::sort::.*::(panic_observable_is_less|(panic|violate_ord)_retain_orig_set)_`),
+		"it catches a panic",
+	},
+	{
+		regexp.MustCompile(`^coretests::slice::split_off_.*_max_range_`),
+		"it compares usize::MAX empty elements, which only an optimizer can finish",
+	},
+}
+
+// withoutRunning returns the result of a test that is not compiled, and otherwise the status NotRun.
+func (t Test) withoutRunning() suite.Result {
+	if reason, ignored := t.def.Attrs.Value("ignore"); ignored {
+		return suite.Result{Status: suite.Omitted, Message: "#[ignore] " + reason}
+	}
+	for _, omission := range omissions {
+		if omission.names.MatchString(t.def.String()) {
+			return suite.Result{Status: suite.Omitted, Message: omission.reason}
+		}
+	}
+	if t.def.Item().Kind.(*syntax.FnItem).Result != nil {
+		return suite.Result{Status: suite.NotCompiled, Message: "a test that returns a value is not supported"}
+	}
+	return suite.Result{}
+}
+
+// Build compiles some tests of one crate into a program. A session can do that once for each crate.
+func Build(session *driver.Session, tools *driver.Tools, tests []Test, program string) error {
+	var arms strings.Builder
+	for _, test := range tests {
+		if test.withoutRunning().Status == suite.NotRun {
+			name := fmt.Sprint("test_", test.number)
+			test.def.Attrs = append(slices.Clip(test.def.Attrs), exportName(name))
+			fmt.Fprintf(&arms, "%d => unsafe { extern \"Rust\" { fn %s(); } %[2]s() }\n", test.number, name)
+		}
+	}
+	id := tests[0].def.Crate.ID
+	main, err := session.Loader.LoadProgram(&crates.Spec{
+		Root: id + "_main.rs", Edition: 2021, Source: fmt.Sprintf(mainTemplate, &arms), Deps: dependencies(id),
+	})
+	if err != nil {
+		return err
+	}
+	generated, _, err := session.Generate(main)
+	if err != nil {
+		return err
+	}
+	return tools.Build(generated, program)
+}
+
+const mainTemplate = `fn main() {
+	match std::env::args().nth(1).unwrap().parse::<u32>().unwrap() { %s _ => std::process::exit(2) }
+}`
+
+func exportName(name string) *syntax.Attr {
+	value := syntax.Token{Kind: syntax.LiteralToken, Text: strconv.Quote(name)}
+	return &syntax.Attr{
+		Path: &syntax.Path{Segments: []syntax.Segment{{Ident: syntax.Ident{Name: "export_name"}}}},
+		Args: []syntax.Token{{Kind: syntax.PunctToken, Text: "="}, value},
+	}
+}
+
+// Run runs the test in the program that Build made.
+func (t Test) Run(program string) suite.Result {
+	if result := t.withoutRunning(); result.Status != suite.NotRun {
+		return result
+	}
+	_, stderr, err := suite.Execute(program, strconv.Itoa(t.number))
+	expected, shouldPanic := t.def.Attrs.Value("should_panic")
+	for _, entry := range t.def.Attrs.List("should_panic") {
+		expected = entry.Value
+	}
+	_, message, panicked := strings.Cut(stderr, " panicked at ")
+	switch _, trap, trapped := strings.Cut(stderr, "rc could not compile "); {
+	case trapped:
+		return suite.Result{Status: suite.NotCompiled, Message: trap}
+	case err == nil && shouldPanic:
+		return suite.Result{Status: suite.Wrong, Message: "no panic"}
+	case err == nil, shouldPanic && panicked && aborted(err) && strings.Contains(message, expected):
+		return suite.Result{Status: suite.Passed}
+	}
+	return suite.Result{Status: suite.Wrong, Message: fmt.Sprintf("%v; %s", err, stderr)}
+}
+
+func aborted(err error) bool {
+	var exit *exec.ExitError
+	return errors.As(err, &exit) && exit.Sys().(syscall.WaitStatus).Signal() == syscall.SIGABRT
+}
