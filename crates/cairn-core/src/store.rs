@@ -33,6 +33,7 @@ mod gc;
 mod hashing;
 mod lock;
 mod private;
+mod references;
 mod remove;
 mod step;
 mod sum;

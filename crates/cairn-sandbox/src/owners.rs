@@ -22,6 +22,7 @@ use rustix::io::Errno;
 use crate::notes::{Note, Notes};
 use crate::plan::{MountPlan, Plan, What};
 use crate::report::Report;
+use crate::seccomp_rules::SPECIAL;
 use crate::text::Text;
 
 /// `AT_FDCWD`, as a directory.
@@ -30,8 +31,6 @@ pub const CWD: i32 = libc::AT_FDCWD;
 pub const NOT_GIVEN: u32 = u32::MAX;
 
 const OWNER: &CStr = c"user.cairn.owner";
-/// Setuid and setgid.
-pub const SPECIAL: u32 = libc::S_ISUID | libc::S_ISGID;
 
 /// Which file a call means.
 #[derive(Debug)]

@@ -10,36 +10,12 @@ use std::os::fd::OwnedFd;
 use rustix::fs::{FileType, Stat, fstat};
 use rustix::io::Errno;
 
-use crate::owners::{Owners, SPECIAL};
+use crate::owners::Owners;
+use crate::seccomp_rules::{Need, SPECIAL};
 
 const READ: u32 = 4;
 const WRITE: u32 = 2;
 const SEARCH: u32 = 1;
-
-/// What a call is about to do with a file that it names.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Need {
-    /// Make the name.
-    Make,
-    /// Remove or replace the name.
-    Name,
-    /// Take the name away, and give the file another.
-    Take,
-    /// Give the file another name.
-    Link,
-    /// Open it, by the flags in this argument.
-    Open { flags: usize },
-    /// Make it, or make it empty.
-    Create,
-    /// Change its contents.
-    Write,
-    /// Change its times: to now, if this argument is 0.
-    Times { given: usize },
-    /// Ask what is allowed, as this argument says.
-    Access { mode: usize },
-    /// Work in it, or execute it.
-    Enter,
-}
 
 impl Owners<'_> {
     /// Whether the command's user, if it is not root, may do this with a file that exists, `value`

@@ -12,11 +12,10 @@ use rustix::io::Errno;
 use rustix::process::Gid;
 
 use crate::directory::{Form, Listing};
-use crate::owners::{self, Change, File, NOT_GIVEN, Owners, SPECIAL, Seen};
-use crate::permissions::Need;
+use crate::owners::{self, Change, File, NOT_GIVEN, Owners, Seen};
 use crate::plan::Plan;
 use crate::report::Report;
-use crate::seccomp_rules::{self, Clock, I386, Named, Question, Rule, Then};
+use crate::seccomp_rules::{self, Clock, I386, Named, Need, Question, Rule, SPECIAL, Then};
 use crate::stat::{self, Layout};
 use crate::sys::{self, Answer};
 use crate::text::Text;

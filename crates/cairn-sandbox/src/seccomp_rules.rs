@@ -6,13 +6,38 @@
 
 use libc::c_int;
 
-use crate::owners::SPECIAL;
-use crate::permissions::Need;
-
 mod aarch64;
 
 /// The newest call known here, `removexattrat`, has the same number in both tables.
 pub const NEWEST: u32 = 466;
+
+/// Setuid and setgid.
+pub const SPECIAL: u32 = libc::S_ISUID | libc::S_ISGID;
+
+/// What a call is about to do with a file that it names.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Need {
+    /// Make the name.
+    Make,
+    /// Remove or replace the name.
+    Name,
+    /// Take the name away, and give the file another.
+    Take,
+    /// Give the file another name.
+    Link,
+    /// Open it, by the flags in this argument.
+    Open { flags: usize },
+    /// Make it, or make it empty.
+    Create,
+    /// Change its contents.
+    Write,
+    /// Change its times: to now, if this argument is 0.
+    Times { given: usize },
+    /// Ask what is allowed, as this argument says.
+    Access { mode: usize },
+    /// Work in it, or execute it.
+    Enter,
+}
 
 /// One line of the table: when call `name` is made so, then this.
 #[derive(Debug)]

@@ -14,13 +14,11 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 use rustix::fs::{Mode, OFlags};
 
+use super::references::{MAX_REFERRER, mentioned, named_by, read_short};
 use crate::digest::Digest;
 use crate::report::Report;
 
 use super::{Result, Store, at, step, tree};
-
-/// Documents that refer to something are no longer than this.
-const MAX_REFERRER: u64 = 4 * 1024 * 1024;
 
 /// A log longer than this is cut down to its last [`LOG_TAIL`] bytes.
 const MAX_LOG: u64 = 8 << 20;
@@ -150,29 +148,6 @@ fn reachable(home: &Path, roots: &[Digest]) -> BTreeSet<Digest> {
         }
     }
     found
-}
-
-/// The digests that the step record at `path` names.
-pub(super) fn named_by(path: &Path) -> Vec<Digest> {
-    let mut found = Vec::new();
-    let record = read_short(path).unwrap_or_default();
-    mentioned(step::unseal(&record).unwrap_or_default(), &mut found);
-    found
-}
-
-fn read_short(path: &Path) -> Option<Vec<u8>> {
-    let short = fs::metadata(path).is_ok_and(|meta| meta.len() <= MAX_REFERRER);
-    if short { fs::read(path).ok() } else { None }
-}
-
-/// Appends every digest that stands in `text`.
-fn mentioned(text: &[u8], out: &mut Vec<Digest>) {
-    const LENGTH: usize = "sha256:".len() + 64;
-    for window in text.windows(LENGTH).filter(|window| window.starts_with(b"sha256:")) {
-        if let Some(digest) = std::str::from_utf8(window).ok().and_then(|text| text.parse().ok()) {
-            out.push(digest);
-        }
-    }
 }
 
 struct Sweep<'a> {

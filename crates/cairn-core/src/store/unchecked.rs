@@ -25,7 +25,7 @@ use rustix::fs::{FlockOperation, flock};
 
 use crate::digest::{self, Digest};
 
-use super::{Result, Store, access, at, gc, sum};
+use super::{Result, Store, access, at, references, sum};
 
 /// After how long everything is on the disk. Under load it takes longer than usual.
 const WRITTEN: Duration = Duration::from_secs(10 * 60);
@@ -209,7 +209,7 @@ impl History {
         for entry in list(&home.join("steps")) {
             let Some(time) = changed(&entry) else { continue };
             history.last = history.last.max(time);
-            for id in gc::named_by(&entry.path()) {
+            for id in references::named_by(&entry.path()) {
                 let finished = history.finished.entry(id).or_insert(time);
                 *finished = time.min(*finished);
             }
