@@ -44,27 +44,11 @@ pub enum Ownership {
 }
 
 impl Ownership {
-    /// Root writes true owners, everybody else logical ones.
-    pub fn of_this_process() -> Self {
-        if rustix::process::geteuid().is_root() { Self::Disk } else { Self::Logical }
-    }
-
     /// What [`tar`] needs to know to pack a tree with these links.
     pub fn owners(self, links: LinkOwners) -> tar::Owners {
         match self {
             Self::Disk => tar::Owners::Disk,
             Self::Logical => tar::Owners::Logical { default: (0, 0), others: links },
-        }
-    }
-
-    /// What [`tar::extract`] needs to know to write an owner on every file: no file
-    /// has this default.
-    pub fn explicit(self) -> tar::Owners {
-        match self {
-            Self::Disk => tar::Owners::Disk,
-            Self::Logical => {
-                tar::Owners::Logical { default: (u32::MAX, u32::MAX), others: LinkOwners::new() }
-            }
         }
     }
 

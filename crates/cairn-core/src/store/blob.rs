@@ -89,12 +89,6 @@ impl Store {
         if got == *digest { Ok(size) } else { Err(Error::Damaged { path, got }) }
     }
 
-    /// Forgets a blob, as when it was found damaged.
-    pub fn remove_blob(&self, digest: &Digest) -> Result<()> {
-        let path = self.blob_path(digest);
-        fs::remove_file(&path).map_err(at("remove", &path))
-    }
-
     /// A path under `tmp/` that no other process uses.
     pub(super) fn temporary(&self) -> PathBuf {
         static COUNT: AtomicU64 = AtomicU64::new(0);
