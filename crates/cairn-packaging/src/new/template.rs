@@ -98,6 +98,8 @@ impl Draft<'_> {
 
     fn tools(&self, has: Has<'_>) -> String {
         let more: &[&str] = match self.looked.system {
+            // The full CMake links OpenSSL, so every fix of that would rebuild the package.
+            System::CMake if has("core/cmake-minimal") => &["core/cmake-minimal", "core/ninja"],
             System::CMake => &["core/cmake", "core/ninja"],
             System::Meson => &["core/meson", "core/ninja", "core/python"],
             System::Autoconf => &["core/autoconf", "core/automake", "core/libtool", "core/m4", "core/perl"],
@@ -169,7 +171,9 @@ mod tests {
             Project { system, in_folder: true, licence_file: Some("COPYING".into()), licence: Some("MIT") };
         let name = "core/x".parse().expect("a name");
         let draft = Draft { name: &name, version: "1.2", url, checksum: Digest::of(b""), looked: &looked };
-        let has = |name: &str| matches!(name, "core/cmake" | "core/busybox" | "core/workbench");
+        let has = |name: &str| {
+            matches!(name, "core/cmake" | "core/cmake-minimal" | "core/busybox" | "core/workbench")
+        };
         (draft.recipe(&has), draft.test(&has))
     }
 
@@ -183,7 +187,7 @@ mod tests {
                 parse("Containerfile", &recipe).unwrap_or_else(|error| panic!("{error}"));
                 parse("test", &test).unwrap_or_else(|error| panic!("{error}"));
                 assert_eq!(recipe.matches("1.2").count(), 2, "its ARG and its label: {recipe}");
-                assert_eq!(recipe.contains("core/cmake"), system == CMake, "{recipe}");
+                assert_eq!(recipe.contains("core/cmake-minimal"), system == CMake, "{recipe}");
                 assert!(!recipe.contains("core/meson"), "not in the tree: {recipe}");
             }
         }
