@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::index::{Descriptor, Index, REFERENCE};
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
+use cairn_core::url::is_url;
 use cairn_fetch::image::{document, evidence};
 use cairn_trust::gate::{Accept, Gate};
 use cairn_trust::pins;
@@ -27,6 +29,26 @@ pub struct Catalogue {
     gate: Option<Gate>,
 }
 
+/// What a place shows to a client that has no fingerprint for it.
+enum Offer {
+    /// It has signers, so its unsigned list must not be used.
+    Signed,
+    Unsigned(Index),
+    Unreachable(String),
+}
+
+impl Offer {
+    fn at(from: &Publishers<'_>, place: &str) -> Offer {
+        match listing(from, place) {
+            Ok(_) if document(from.store, place, "evidence.sha256").is_ok() => Offer::Signed,
+            Ok(listing) => Offer::Unsigned(listing),
+            // A registry has no index.json.
+            Err(_) if evidence::download(from.store, place, None, from.report).is_ok() => Offer::Signed,
+            Err(why) => Offer::Unreachable(why),
+        }
+    }
+}
+
 impl Catalogue {
     /// What the publisher at `address` signs or, if it has no signers, lists. `hint` is a fingerprint to try
     /// if it has signers and `root` is not given.
@@ -38,46 +60,33 @@ impl Catalogue {
     ) -> Result<Catalogue> {
         if let Some(gate) = from.gate(address, root)? {
             let catalogue = Catalogue::of(address, gate.into_platform(from.platform));
-            let listing =
-                from.places(address).iter().find_map(|place| document(from.store, place, "index.json").ok());
+            let listing = from.places(address).iter().find_map(|place| listing(from, place).ok());
             return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue }
                 .with_indexes(from, &listing.unwrap_or_default()));
         }
         let mut failure = Failure::failed(format!("cannot list the images of {address}"));
         for place in from.places(address) {
-            let index = document(from.store, &place, "index.json");
-            let has_signers = match index {
-                Ok(_) => document(from.store, &place, "evidence.sha256").is_ok(),
-                Err(_) => evidence::download(from.store, &place, None, from.report).is_ok(),
-            };
-            match index {
-                _ if has_signers && hint.is_some() => return Catalogue::open(from, address, hint, None),
-                _ if has_signers => return Err(Publisher::new(&from.state, address).unknown()),
-                Ok(index) => {
-                    return Ok(Catalogue {
-                        address: address.to_owned(),
-                        root: None,
-                        images: latest(&index, from.platform),
-                        gate: None,
-                    }
-                    .with_indexes(from, &index));
+            match Offer::at(from, &place) {
+                Offer::Signed if hint.is_some() => return Catalogue::open(from, address, hint, None),
+                Offer::Signed => return Err(Publisher::new(&from.state, address).unknown()),
+                Offer::Unsigned(listing) => {
+                    let images = latest(&listing, from.platform);
+                    let catalogue = Catalogue { address: address.to_owned(), root: None, images, gate: None };
+                    return Ok(catalogue.with_indexes(from, &listing));
                 }
-                Err(why) => failure = failure.cause(format!("{place}: {why}")),
+                Offer::Unreachable(why) => failure = failure.cause(format!("{place}: {why}")),
             }
         }
         Err(failure.hint("name a published directory with --from or CAIRN_IMAGES"))
     }
 
     /// Prefers the index under a tag, which serves every platform, if it holds the current image and only trusted others.
-    fn with_indexes(mut self, from: &Publishers<'_>, listing: &[u8]) -> Catalogue {
-        let index = |entry: &Value| -> Option<(Name, Digest)> {
-            let name = entry.get("annotations")?.get(layout::REFERENCE)?.as_str()?.strip_suffix(":latest")?;
-            entry
-                .get("platform")
-                .is_none()
-                .then_some((name.parse().ok()?, entry.get("digest")?.as_str()?.parse().ok()?))
+    fn with_indexes(mut self, from: &Publishers<'_>, listing: &Index) -> Catalogue {
+        let latest = |entry: &Descriptor| -> Option<(Name, Digest)> {
+            entry.annotation(REFERENCE)?.strip_suffix(":latest")?.parse().ok().zip(entry.digest())
         };
-        for (name, pin) in entries(listing).iter().filter_map(index) {
+        let indexes = listing.manifests.iter().filter(|entry| entry.get("platform").is_none());
+        for (name, pin) in indexes.filter_map(latest) {
             let inside = images::index(from, &self.image_name(&name), pin).unwrap_or_default();
             let is_trusted = |gate: &Gate| {
                 inside
@@ -123,9 +132,7 @@ impl Catalogue {
             .as_ref()
             .and_then(|state| state.get("repository")?.as_str())
             .filter(|name| !name.is_empty());
-        let stated = pins::address(stated.unwrap_or("localhost"));
-        let own = place.contains("://").then(|| pins::address(place));
-        own.filter(|own| !stated.starts_with(&format!("{own}/"))).into_iter().chain([stated]).collect()
+        image_addresses(place, stated.unwrap_or("localhost"))
     }
 
     /// Whether the publisher has, or had, this package.
@@ -168,10 +175,10 @@ impl Catalogue {
     /// Why people have acted against an image, if they have.
     pub fn rejection(&self, from: &Publishers<'_>, name: &Name, image: Digest) -> Option<String> {
         let verdict = verdicts::pin(from, self.gate.as_ref()?, name, &self.image_name(name), image).verdict;
-        verdict
-            .status()
-            .is_rejected()
-            .then(|| format!("{name} is {}: {}", verdict.status().name(), verdict.summary()))
+        if !verdict.status().is_rejected() {
+            return None;
+        }
+        Some(format!("{name} is {}: {}", verdict.status().name(), verdict.summary()))
     }
 
     /// Records what a build needs to accept the current image of a package.
@@ -200,11 +207,11 @@ impl Search<'_> {
     /// At least one: first the publisher for new pins, then the other recorded ones that the file uses.
     pub fn all(&self, is_used: &dyn Fn(&str) -> bool) -> Result<Vec<Catalogue>> {
         let recorded = &self.settings.publishers;
-        let mut choices: Vec<String> =
-            match self.from.mirrors.first().filter(|_| self.is_explicit || recorded.is_empty()) {
-                Some(place) => Catalogue::addresses(self.from, place),
-                None => recorded.keys().cloned().collect(),
-            };
+        let mut choices: Vec<String> = match self.from.mirrors.first() {
+            Some(place) if self.is_explicit || recorded.is_empty() => Catalogue::addresses(self.from, place),
+            // Otherwise a mirror only serves the publishers that are recorded.
+            _ => recorded.keys().cloned().collect(),
+        };
         choices.sort_by_key(|address| !is_used(address) || address == "localhost");
         let first = match choices.first() {
             Some(address) => self.open(address, self.root)?,
@@ -219,37 +226,59 @@ impl Search<'_> {
 
     fn open(&self, address: &str, given: Option<Digest>) -> Result<Catalogue> {
         let root = given.or(self.settings.publishers.get(address).copied().flatten());
-        if root.is_none() && self.from.places(address).is_empty() {
-            return self.tree();
+        match root {
+            Some(_) => Catalogue::open(self.from, address, root, None),
+            None if self.from.places(address).is_empty() => self.tree(),
+            None => Catalogue::open(self.from, address, None, (self.at_hand)().and_then(|tree| tree.root)),
         }
-        let hint = root.is_none().then(|| (self.at_hand)()?.root).flatten();
-        Catalogue::open(self.from, address, root, hint)
     }
 
     fn tree(&self) -> Result<Catalogue> {
         let missing = || {
             Failure::usage("no image publisher is configured").hint("add --from ADDRESS --root FINGERPRINT")
         };
-        (self.at_hand)().filter(|_| self.root.is_none()).ok_or_else(missing)
+        match self.root {
+            // A fingerprint is that of a publisher, so the tree must not answer instead.
+            Some(_) => Err(missing()),
+            None => (self.at_hand)().ok_or_else(missing),
+        }
     }
 }
 
 /// The images that `index.json` tags as `latest`, each with its other tag.
-fn latest(listing: &[u8], platform: Platform) -> BTreeMap<Name, (Digest, String)> {
-    let entries = entries(listing);
-    let ours = entries.iter().filter_map(layout::tagged).filter(|(_, _, stated, _)| *stated == platform);
-    let (latest, versions): (Vec<_>, Vec<_>) = ours.partition(|(_, tag, ..)| tag == "latest");
+fn latest(listing: &Index, platform: Platform) -> BTreeMap<Name, (Digest, String)> {
+    let ours = listing.tagged().filter(|entry| entry.platform == platform);
+    let (latest, versions): (Vec<_>, Vec<_>) = ours.partition(|entry| entry.tag == "latest");
     let versions: BTreeMap<Digest, String> =
-        versions.into_iter().map(|(_, tag, _, image)| (image, tag)).collect();
-    latest
-        .into_iter()
-        .map(|(name, tag, _, image)| (name, (image, versions.get(&image).cloned().unwrap_or(tag))))
-        .collect()
+        versions.into_iter().map(|entry| (entry.image, entry.tag)).collect();
+    let tag = |image| layout::tag(versions.get(&image).map_or("latest", String::as_str));
+    latest.into_iter().map(|entry| (entry.name, (entry.image, tag(entry.image)))).collect()
 }
 
-fn entries(listing: &[u8]) -> Vec<Value> {
-    Value::parse(listing)
-        .ok()
-        .and_then(|index| Some(index.get("manifests")?.as_array()?.to_vec()))
-        .unwrap_or_default()
+fn listing(from: &Publishers<'_>, place: &str) -> std::result::Result<Index, String> {
+    Ok(Index::parse(&document(from.store, place, "index.json")?).unwrap_or_default())
+}
+
+/// What the names of images can begin with, if `place` serves a directory that was published for `stated`.
+fn image_addresses(place: &str, stated: &str) -> Vec<String> {
+    let (own, stated) = (pins::address(place), pins::address(stated));
+    // A directory is served at the top of its host, even if its images are below a path.
+    let is_top_of_stated = stated.starts_with(&format!("{own}/"));
+    if is_url(place) && !is_top_of_stated { vec![own, stated] } else { vec![stated] }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pins_get_a_name_that_docker_can_pull() {
+        for (place, addresses) in [
+            ("/srv/site", &["a.example/team"][..]),
+            ("https://a.example", &["a.example/team"]),
+            ("https://mirror.example", &["mirror.example", "a.example/team"]),
+        ] {
+            assert_eq!(image_addresses(place, "a.example/team"), addresses);
+        }
+    }
 }

@@ -36,14 +36,13 @@ pub fn containerfile(
     let musl = catalogue.images.keys().find(|name| name.as_str() == "core/musl");
     let contents = Contents::read(from.store, &whole).map_err(doing("read the images"))?;
     for (file, program) in linkage::missing(&contents, &whole.config).map_err(doing("read the images"))? {
-        match musl
-            .filter(|_| ["/lib/ld-musl-x86_64.so.1", "/lib/ld-musl-aarch64.so.1"].contains(&file.as_str()))
-        {
-            Some(musl) => {
+        let is_loader = ["/lib/ld-musl-x86_64.so.1", "/lib/ld-musl-aarch64.so.1"].contains(&file.as_str());
+        match musl {
+            Some(musl) if is_loader => {
                 lines.push(format!("COPY --from={} {file} /lib/", pinned(musl)?.0));
                 used.push(musl.clone());
             }
-            None => from.report.warn(&format!("{program} needs {file}: add the package that has it")),
+            _ => from.report.warn(&format!("{program} needs {file}: add the package that has it")),
         }
     }
     lines.extend(settings(&whole));

@@ -13,14 +13,17 @@ use cairn_build::pinned;
 use cairn_core::digest::{self, Digest};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
+use cairn_core::index::{Descriptor, Index};
 use cairn_core::json::Value;
 use cairn_core::platform::Platform;
+use cairn_core::reference::{split_tag, url};
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
+use cairn_core::url::is_url;
 use cairn_fetch::image::registry::{PREFIX, Repository};
 use cairn_packed::Packing;
+use cairn_trust::gate::Permit;
 use cairn_trust::pins;
-use cairn_trust::reference::url;
 
 use crate::publishers::{Download, Publishers};
 
@@ -45,6 +48,11 @@ pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
     Err(failure.hint("set CAIRN_IMAGES to a place that has it; a registry needs skopeo"))
 }
 
+/// The same for a pin that its publisher's gate has let pass.
+pub fn fetch_permitted(from: &Publishers<'_>, permit: &Permit<'_, pins::Pin>) -> Result<Image> {
+    fetch(from, &permit.subject().name, permit.image())
+}
+
 fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
     if cairn_core::platform::cross_package(name).is_some() {
         return from.mirrors.clone();
@@ -58,13 +66,16 @@ fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
 
 /// The images in the index with this digest, if it is one that has a single image for each platform. It stays in the store.
 pub fn index(from: &Publishers<'_>, name: &str, pin: Digest) -> Option<BTreeMap<Platform, Digest>> {
-    let bytes = from.store.read_blob_small(&pin, MAX_DOCUMENT as u64).ok().or_else(|| {
-        let mut places = places(from, name).into_iter().filter(|_| from.download != Download::Never);
-        places.find_map(|place| document(from.store, &place, pin).ok())
-    })?;
-    let entries = cairn_core::layout::index_entries(&bytes)?;
+    let bytes = match from.store.read_blob_small(&pin, MAX_DOCUMENT as u64) {
+        Ok(bytes) => bytes,
+        Err(_) if from.download == Download::Never => return None,
+        Err(_) => places(from, name).iter().find_map(|place| document(from.store, place, pin).ok())?,
+    };
+    let index = Index::parse(&bytes)?;
+    let images = BTreeMap::from_iter(index.images()?);
     from.store.put_blob(&bytes).ok()?;
-    Some(BTreeMap::from_iter(entries.clone())).filter(|images| images.len() == entries.len())
+    // With two images for a platform, one could be judged and the other one used.
+    if images.len() == index.manifests.len() { Some(images) } else { None }
 }
 
 fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
@@ -77,14 +88,15 @@ fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
 
 /// The digest that a registry has under the tag in `name` now.
 pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
-    let tag = name.rsplit('/').next().and_then(|last| last.split_once(':')).map_or("latest", |(_, tag)| tag);
+    let tag = split_tag(name).1.unwrap_or("latest");
     let place = registry(name).unwrap_or_default();
     Ok(Digest::of(&Repository::at(&place).ok_or("no registry has it")?.manifest(tag)?))
 }
 
 fn registry(name: &str) -> Option<String> {
     let repository = pins::repository(name);
-    (!repository.starts_with("localhost/")).then(|| format!("{PREFIX}{}", url(&repository)))
+    // `localhost` without a port is the name of images that are in no registry.
+    if repository.starts_with("localhost/") { None } else { Some(format!("{PREFIX}{}", url(&repository))) }
 }
 
 fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
@@ -94,7 +106,7 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
         .ok_or("its manifest is not valid, or lists a layer larger than 4 GiB")?;
     match registry {
         Some(registry) => import(from, pin, &manifest, &parts, registry.blobs(store, &digest)?.path()),
-        None if !place.contains("://") => {
+        None if !is_url(place) => {
             import(from, pin, &manifest, &parts, &Path::new(place).join("blobs/sha256"))
         }
         None => {
@@ -108,27 +120,11 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
 fn manifest(from: &Publishers<'_>, place: &str, mut digest: Digest) -> Attempt<(Digest, Vec<u8>)> {
     for _ in 0..4 {
         let bytes = self::document(from.store, place, digest)?;
-        let document = Value::parse(&bytes)?;
-        let Some(entries) = document.get("manifests").and_then(Value::as_array) else {
-            return Ok((digest, bytes));
-        };
-        if document.get("layers").is_some() {
-            return Err("a document is both an index and a manifest".into());
-        }
-        let ours = entries.iter().find(|entry| {
-            entry.get("platform").is_some_and(|stated| platform(stated) == Some(from.platform))
-        });
-        let entry = ours.or_else(|| entries.iter().find(|entry| entry.get("platform").is_none()));
-        digest =
-            entry.and_then(descriptor).ok_or(format!("its index has no image for {}", from.platform))?.digest;
+        let Some(index) = Index::of(&Value::parse(&bytes)?)? else { return Ok((digest, bytes)) };
+        let entry = index.select(from.platform).and_then(blob);
+        digest = entry.ok_or(format!("its index has no image for {}", from.platform))?.digest;
     }
     Err("its indexes are nested too deeply".into())
-}
-
-fn platform(platform: &Value) -> Option<Platform> {
-    let [os, architecture, variant] = ["os", "architecture", "variant"]
-        .map(|key| platform.get(key).and_then(Value::as_str).unwrap_or_default());
-    format!("{os}/{architecture}/{variant}").trim_end_matches('/').parse().ok()
 }
 
 struct Parts {
@@ -138,24 +134,24 @@ struct Parts {
 
 impl Parts {
     fn of(manifest: &Value) -> Option<Parts> {
-        let config =
-            descriptor(manifest.get("config")?).filter(|config| config.size <= MAX_DOCUMENT as u64)?;
-        let layers: Vec<_> = manifest
-            .get("layers")?
-            .as_array()
-            .unwrap_or_default()
-            .iter()
-            .map(descriptor)
-            .collect::<Option<_>>()?;
-        (layers.len() <= MAX_LAYERS).then_some(Parts { config, layers })
+        let read = |value| blob(&Descriptor::read(value));
+        let config = read(manifest.get("config")?)?;
+        let layers = manifest.get("layers")?.as_array().unwrap_or_default();
+        if config.size > MAX_DOCUMENT as u64 || layers.len() > MAX_LAYERS {
+            return None;
+        }
+        Some(Parts { config, layers: layers.iter().map(read).collect::<Option<_>>()? })
     }
 }
 
-/// One with `urls` would send skopeo to any address.
-fn descriptor(value: &Value) -> Option<Layer> {
-    let size = u64::try_from(value.get("size")?.as_number()?).ok()?;
-    let digest = value.get("digest")?.as_str()?.parse().ok()?;
-    (size <= Builder::MAX_BYTES && value.get("urls").is_none()).then_some(Layer { digest, size })
+/// What a descriptor points to, if that may be downloaded.
+fn blob(descriptor: &Descriptor) -> Option<Layer> {
+    let size = descriptor.size()?;
+    // One with `urls` would send skopeo to any address.
+    if size > Builder::MAX_BYTES || descriptor.get("urls").is_some() {
+        return None;
+    }
+    Some(Layer { digest: descriptor.digest()?, size })
 }
 
 /// Takes an image from a directory of blobs.
@@ -163,13 +159,10 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
     let (store, mut document) = (from.store, Vec::new());
     let open = |part: &Layer| -> Attempt<File> {
         let path = blobs.join(part.digest.hex());
-        let missing = || format!("it has no blob {}", part.digest);
-        checked_copy(
-            store,
-            File::open(path.is_file().then_some(path).ok_or_else(missing)?)?,
-            part.digest,
-            part.size,
-        )
+        if !path.is_file() {
+            return Err(format!("it has no blob {}", part.digest).into());
+        }
+        checked_copy(store, File::open(path)?, part.digest, part.size)
     };
     open(&parts.config)?.read_to_end(&mut document)?;
     let (config, diff_ids) = image::read_foreign_config(&document)?;
@@ -226,4 +219,17 @@ fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) ->
         from.report.warn("this image has file capabilities, which images built on it will lack");
     }
     Ok(builder.finish_layer()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_manifest_cannot_ask_for_a_huge_blob_or_one_from_another_host() {
+        let sized = |size| Descriptor::new("type", Digest::of(b""), size);
+        assert!(blob(&sized(Builder::MAX_BYTES)).is_some());
+        assert_eq!(blob(&sized(Builder::MAX_BYTES + 1)), None);
+        assert_eq!(blob(&sized(1).with("urls", Value::strings(["https://a.example"]))), None);
+    }
 }

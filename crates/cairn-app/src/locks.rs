@@ -125,13 +125,3 @@ fn add_source(context: &Context<'_>, layer: &mut Builder<'_>, path: &str, source
     let file = context.store.open_source(source)?;
     Ok(layer.add_own(path, Kind::File { size: file.metadata()?.len() }, 0o644, file)?)
 }
-
-/// A string in a TOML table; empty if the key is missing.
-fn field<'a>(table: &'a toml::Value, key: &str) -> &'a str {
-    table.get(key).and_then(toml::Value::as_str).unwrap_or_default()
-}
-
-/// An array in a TOML table; empty if the key is missing.
-fn list<'a>(table: &'a toml::Value, key: &str) -> &'a [toml::Value] {
-    table.get(key).and_then(toml::Value::as_array).map_or(&[], Vec::as_slice)
-}

@@ -117,3 +117,24 @@ fn write_entry(contents: &Contents<'_>, entry: &Entry, path: &Path) -> io::Resul
         _ => Ok(()),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn docker_s_spellings_of_an_output_mean_the_same_here() {
+        for (text, format) in [
+            ("a.tgz", Some(Format::Image)),
+            ("out", Some(Format::Directory)),
+            ("-", Some(Format::Archive)),
+            ("type=docker", Some(Format::Image)),
+            ("type=oci,tar=false,dest=d", Some(Format::Layout)),
+            ("type=local", None),
+            ("type=oci,push=true", None),
+            ("type=oci,dest", None),
+        ] {
+            assert_eq!(Destination::parse(text).ok().map(|to| to.format), format, "{text}");
+        }
+    }
+}

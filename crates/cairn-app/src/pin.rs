@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use cairn_core::containerfile::Span;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::reference::split_tag;
 use cairn_core::tree::Name;
 use cairn_trust::pins;
 
@@ -69,60 +70,66 @@ impl<'a> Pinner<'a> {
     fn one(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'a>) -> Result<Option<Moved>> {
         let under =
             |catalogue: &'a Catalogue| Some((catalogue, pins::below(&catalogue.address, &image.name)?));
-        if let Some((catalogue, path)) =
-            self.catalogues.iter().filter_map(under).min_by_key(|(_, path)| path.len())
-        {
-            let package = pins::package(&path)
-                .ok_or_else(|| Failure::failed(format!("{path} is not a package name")))?;
-            if let Some(why) = image
-                .digest
-                .and_then(|old| catalogue.rejection(self.from, &package, old))
-                .filter(|_| self.check)
-            {
-                return Err(Failure::new(Kind::Untrusted, why).hint("cairn pin"));
+        // The publisher with the longest address has the shortest rest.
+        match self.catalogues.iter().filter_map(under).min_by_key(|(_, path)| path.len()) {
+            Some((catalogue, path)) => {
+                self.refresh(document, image, catalogue, &path, outcome).map(|()| None)
             }
-            // Settings that record a publisher without signers have accepted that already.
-            let unvouched = self.unvouched || self.check && catalogue.root.is_none();
-            let (digest, version) = catalogue.current(&package, unvouched)?;
-            let name = match image.tag().filter(|tag| *tag != "latest" && image.digest != Some(*digest)) {
-                Some(tag) => format!("{}{version}", &image.name[..image.name.len() - tag.len()]),
-                None => image.name.clone(),
-            };
-            outcome.set(document, image, &name, *digest);
-            outcome.used.push((catalogue, package));
-            return Ok(None);
+            None if !self.check => self.translate(document, image, outcome),
+            None if image.digest.is_some() => Ok(None),
+            None => Err(Failure::failed(format!("{} is not pinned", image.name)).suggest("pin")),
         }
-        if self.check {
-            return image
-                .digest
-                .map(|_| None)
-                .ok_or_else(|| Failure::failed(format!("{} is not pinned", image.name)).hint("cairn pin"));
-        }
-        let mut candidates = names::candidates(image).into_iter();
-        match self
-            .catalogues
-            .first()
-            .and_then(|catalogue| Some((catalogue, candidates.find(|name| catalogue.has(name))?)))
+    }
+
+    /// Moves one of a publisher's own images to its current digest.
+    fn refresh(
+        &self,
+        document: &Document,
+        image: &Use<'_>,
+        catalogue: &'a Catalogue,
+        path: &str,
+        outcome: &mut Outcome<'a>,
+    ) -> Result<()> {
+        let package =
+            pins::package(path).ok_or_else(|| Failure::failed(format!("{path} is not a package name")))?;
+        if self.check
+            && let Some(old) = image.digest
+            && let Some(why) = catalogue.rejection(self.from, &package, old)
         {
-            Some((catalogue, package)) => {
-                let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
-                let name = catalogue.image_name(&package);
-                outcome.set(
-                    document,
-                    image,
-                    &image.tag().map_or(name.clone(), |_| format!("{name}:{version}")),
-                    digest,
-                );
-                outcome.warnings.extend(
-                    names::remarks(image, &package, &version)
-                        .iter()
-                        .map(|text| document.at(image.word.span(), text)),
-                );
-                outcome.used.push((catalogue, package));
-                Ok(Some(Moved { name, digest, version }))
-            }
-            None => self.foreign(document, image, outcome).map(|()| None),
+            return Err(Failure::new(Kind::Untrusted, why).suggest("pin"));
         }
+        // Settings that record a publisher without signers have accepted that already.
+        let is_known_unsigned = self.check && catalogue.root.is_none();
+        let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?;
+        if image.digest != Some(*digest) {
+            outcome.set(document, image, &retagged(&image.name, version), *digest);
+        }
+        outcome.used.push((catalogue, package));
+        Ok(())
+    }
+
+    /// Replaces an image from elsewhere with the first publisher's equivalent, if it has one.
+    fn translate(
+        &self,
+        document: &Document,
+        image: &Use<'_>,
+        outcome: &mut Outcome<'a>,
+    ) -> Result<Option<Moved>> {
+        let mut candidates = names::candidates(&image.name, image.is_built_in).into_iter();
+        let equivalent =
+            |catalogue: &'a Catalogue| Some((catalogue, candidates.find(|name| catalogue.has(name))?));
+        let Some((catalogue, package)) = self.catalogues.first().and_then(equivalent) else {
+            return self.foreign(document, image, outcome).map(|()| None);
+        };
+        let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
+        let name = catalogue.image_name(&package);
+        let written = if image.tag().is_some() { format!("{name}:{version}") } else { name.clone() };
+        outcome.set(document, image, &written, digest);
+        for remark in names::remarks(image, &package, &version) {
+            outcome.warnings.push(document.at(image.word.span(), &remark));
+        }
+        outcome.used.push((catalogue, package));
+        Ok(Some(Moved { name, digest, version }))
     }
 
     fn foreign(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'_>) -> Result<()> {
@@ -177,5 +184,25 @@ impl Outcome<'_> {
             text.replace_range(*start as usize..*end as usize, new);
         }
         if self.edits.is_empty() { Ok(()) } else { document.write(&text) }
+    }
+}
+
+/// The name for a newer image. Only a tag that states a version follows it.
+fn retagged(name: &str, version: &str) -> String {
+    match split_tag(name) {
+        (_, None | Some("latest")) => name.to_owned(),
+        (repository, Some(_)) => format!("{repository}:{version}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_version_in_a_tag_follows_the_new_digest() {
+        for (old, new) in [("h:80/a", "h:80/a"), ("h/a:latest", "h/a:latest"), ("h:80/a:1", "h:80/a:2")] {
+            assert_eq!(retagged(old, "2"), new);
+        }
     }
 }

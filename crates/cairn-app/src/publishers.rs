@@ -1,16 +1,16 @@
-//! Where publishers' images and signatures come from.
+//! The one client for publishers' signatures: for pins, and for `verify`, `pull` and `policy export` without a clone.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::platform::Platform;
+use cairn_core::reference::url;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_fetch::image::evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::publisher::Publisher;
-use cairn_trust::reference::url;
 
 /// When signatures are downloaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,6 +21,27 @@ pub enum Download {
     Never,
 }
 
+impl Download {
+    /// [`Download::Never`] with `--offline`.
+    pub fn unless(self, offline: bool) -> Download {
+        if offline { Download::Never } else { self }
+    }
+
+    /// Whether the last download may stand in after a failure of this kind. It never hides a refusal.
+    fn may_use_last(self, failure: Kind) -> bool {
+        self != Download::Required && failure != Kind::Untrusted
+    }
+}
+
+/// No place had acceptable signatures.
+struct Unanswered {
+    /// Why signatures that did arrive were not accepted.
+    refusal: Option<Failure>,
+    /// One for each place.
+    causes: Vec<String>,
+}
+
+/// Downloads publishers' signatures, and holds them to what this machine remembers.
 pub struct Publishers<'a> {
     pub store: &'a Store,
     /// The directory in which this client remembers publishers.
@@ -43,28 +64,79 @@ impl Publishers<'_> {
         if self.download == Download::Never {
             return publisher.offline(root, self.now).map(Some);
         }
-        let mut failure = Failure::failed(format!("cannot get the signatures of {address}"));
-        for place in self.places(address) {
-            // A mirror may be that of another publisher.
-            match evidence::download(self.store, &place, publisher.cached(), self.report)
-                .map(|bundle| publisher.update(&bundle, root, self.now))
-            {
-                Ok(Ok(gate)) => return Ok(Some(gate)),
-                Ok(Err(refusal)) => {
-                    failure = Failure { kind: refusal.kind, ..failure }
-                        .cause(format!("{place}: {}", refusal.line()))
-                }
-                Err(why) => failure = failure.cause(format!("{place}: {why}")),
-            }
-        }
-        if self.download == Download::Required
-            || failure.kind == Kind::Untrusted
-            || publisher.cached().is_none()
-        {
+        let Unanswered { refusal, causes } =
+            match self.ask(&self.places(address), |_| Publisher::new(&self.state, address), root) {
+                Ok(gate) => return Ok(Some(gate)),
+                Err(unanswered) => unanswered,
+            };
+        let kind = refusal.map_or(Kind::Failed, |refusal| refusal.kind);
+        if !self.download.may_use_last(kind) || publisher.cached().is_none() {
+            let failure =
+                Failure { causes, ..Failure::new(kind, format!("cannot get the signatures of {address}")) };
             return Err(failure.hint("check cairn.toml and CAIRN_IMAGES; --offline uses the last download"));
         }
         self.report.warn(&format!("{address} cannot be reached, so its last signatures are used"));
         publisher.offline(root, self.now).map(Some)
+    }
+
+    /// The gate of the one publisher that the mirrors serve. All are held to the memory of the first known one, so
+    /// that a mirror cannot roll back.
+    pub fn gate_of_mirrors(&self, root: Option<Digest>) -> Result<Gate> {
+        let places = self.known_first();
+        let first =
+            places.first().ok_or_else(|| Failure::usage("--root needs an address").hint("add --from URL"))?;
+        if self.download == Download::Never {
+            return self.at(first).offline(root, self.now);
+        }
+        let memory = |place: &str| self.at(if self.knows_a_mirror() { first } else { place });
+        self.ask(&places, memory, root).map_err(|Unanswered { refusal, causes }| match refusal {
+            Some(refusal) => refusal,
+            None => Failure { causes, ..Failure::failed("the publisher's signatures cannot be downloaded") }
+                .hint("check the address; cairn verify --offline uses the last download"),
+        })
+    }
+
+    /// Asks each place until one has signatures that its `memory` accepts. A refusal does not end the search,
+    /// because a mirror may be out of date, or that of another publisher.
+    fn ask(
+        &self,
+        places: &[String],
+        memory: impl Fn(&str) -> Publisher,
+        root: Option<Digest>,
+    ) -> std::result::Result<Gate, Unanswered> {
+        let (mut refusals, mut causes) = (Vec::new(), Vec::new());
+        for place in places {
+            let publisher = memory(place);
+            let bundle = evidence::download(self.store, place, publisher.cached(), self.report);
+            match bundle.map(|bundle| publisher.update(&bundle, root, self.now)) {
+                Ok(Ok(gate)) => return Ok(gate),
+                Ok(Err(refusal)) => {
+                    causes.push(format!("{place}: {}", refusal.line()));
+                    refusals.push(refusal);
+                }
+                Err(why) => causes.push(format!("{place}: {why}")),
+            }
+        }
+        let refusal = refusals.into_iter().min_by_key(|refusal| refusal.kind != Kind::Untrusted);
+        Err(Unanswered { refusal, causes })
+    }
+
+    /// What this client remembers of a directory or URL.
+    pub fn at(&self, place: &str) -> Publisher {
+        let directory = Path::new(place).canonicalize().map(|path| path.display().to_string());
+        Publisher::new(&self.state, directory.as_deref().unwrap_or(place))
+    }
+
+    /// Whether a root has been accepted from one of the mirrors.
+    pub fn knows_a_mirror(&self) -> bool {
+        self.mirrors.iter().any(|place| self.at(place).is_known())
+    }
+
+    /// The mirrors, beginning with those that are known.
+    pub fn known_first(&self) -> Vec<String> {
+        let mut places = self.mirrors.clone();
+        places.sort_by_key(|place| !self.at(place).is_known());
+        places
     }
 
     /// Where the published directory of an address may be.
@@ -72,11 +144,30 @@ impl Publishers<'_> {
         let host = address.split('/').next().unwrap_or(address);
         let mut places = self.mirrors.clone();
         // `localhost` without a port is the name of images that are in no registry.
-        for place in [address, host].map(url).into_iter().filter(|_| host != "localhost") {
+        if host == "localhost" {
+            return places;
+        }
+        for place in [address, host].map(url) {
             if !places.contains(&place) {
                 places.push(place);
             }
         }
         places
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn old_signatures_bridge_an_outage_but_never_a_refusal() {
+        for (download, failure, allowed) in [
+            (Download::IfPossible, Kind::Failed, true),
+            (Download::IfPossible, Kind::Untrusted, false),
+            (Download::Required, Kind::Failed, false),
+        ] {
+            assert_eq!(download.may_use_last(failure), allowed);
+        }
     }
 }

@@ -10,7 +10,7 @@ use cairn_core::text;
 use cairn_core::tree::application::SETTINGS;
 use cairn_core::tree::{Tree, read_text};
 use cairn_trust::pins;
-use toml::{Table, Value};
+use toml_edit::{DocumentMut, Item, Key, Table};
 
 /// In the place of a fingerprint.
 const UNSIGNED: &str = "unsigned";
@@ -83,23 +83,17 @@ impl Settings {
 
     /// Writes one entry, and leaves the other lines as they are.
     fn set(&mut self, table: &str, key: &str, value: &str) -> Result<()> {
-        let ending = if self.text.contains("\r\n") { "\r\n" } else { "\n" };
-        let (heading, entry) = (format!("[{table}]"), format!("{key:?} = {value:?}"));
-        let mut lines: Vec<&str> =
-            self.text.lines().filter(|line| !line.trim().starts_with(&format!("{key:?}"))).collect();
-        match lines.iter().position(|line| line.trim().starts_with(&heading)) {
-            Some(at) => lines.insert(at + 1, &entry),
-            None => lines.extend(&["", &heading, &entry][usize::from(self.text.is_empty())..]),
-        }
-        let by_hand =
-            |_| Failure::failed(format!("cannot edit {SETTINGS}")).hint(format!("add {entry} to {heading}"));
-        *self = Settings::parse(self.path.clone(), lines.join(ending) + ending).map_err(by_hand)?;
+        let edited = with_entry(&self.text, table, key, value);
+        *self = edited.and_then(|text| Settings::parse(self.path.clone(), text).ok()).ok_or_else(|| {
+            Failure::failed(format!("cannot edit {SETTINGS}"))
+                .hint(format!("add {key:?} = {value:?} to [{table}]"))
+        })?;
         write_whole(&self.path, self.text.as_bytes())
     }
 
     fn parse(path: PathBuf, text: String) -> Result<Settings> {
         let mut settings = Settings { path, text, ..Settings::default() };
-        let table = settings.text.parse::<Table>().map_err(|error| error.to_string());
+        let table = settings.text.parse::<DocumentMut>().map_err(|error| error.to_string());
         let read = table.and_then(|table| {
             table
                 .iter()
@@ -109,11 +103,11 @@ impl Settings {
         Ok(settings)
     }
 
-    fn take(&mut self, key: &str, value: &Value) -> std::result::Result<(), &'static str> {
-        let string = |value: &Value| value.as_str().map(str::to_owned).ok_or("expected a string");
+    fn take(&mut self, key: &str, value: &Item) -> std::result::Result<(), &'static str> {
+        let string = |value: &Item| value.as_str().map(str::to_owned).ok_or("expected a string");
         let table = || -> std::result::Result<BTreeMap<_, _>, _> {
-            let entries = value.as_table().ok_or("expected a table")?.iter();
-            entries.map(|(key, value)| Ok((key.clone(), string(value)?))).collect()
+            let entries = value.as_table_like().ok_or("expected a table")?.iter();
+            entries.map(|(key, value)| Ok((key.to_owned(), string(value)?))).collect()
         };
         let hash = |text: &str| text::hash(text).ok_or("expected sha256: and 64 hex digits");
         match key {
@@ -128,7 +122,7 @@ impl Settings {
             }
             "publishers" => {
                 for (address, root) in table()? {
-                    let root = (root != UNSIGNED).then(|| hash(&root)).transpose()?;
+                    let root = if root == UNSIGNED { None } else { Some(hash(&root)?) };
                     if self.publishers.insert(pins::address(&address), root).is_some() {
                         return Err("an address is listed twice");
                     }
@@ -142,4 +136,59 @@ impl Settings {
 
 fn fingerprint(root: Option<Digest>) -> String {
     root.map_or(UNSIGNED.to_owned(), |root| root.to_string())
+}
+
+/// The text with `key = value` in a table, which is added at the end if it is missing.
+fn with_entry(text: &str, table: &str, key: &str, value: &str) -> Option<String> {
+    let mut document: DocumentMut = text.parse().ok()?;
+    if !document.contains_key(table) {
+        let mut new = Table::new();
+        if !text.is_empty() {
+            // Comments at the end of the file stay above the new table.
+            new.decor_mut().set_prefix(format!("{}\n", document.trailing().as_str()?));
+            document.set_trailing("");
+        }
+        document.insert(table, new.into());
+    }
+    let quoted: Key = format!("{key:?}").parse().ok()?;
+    let quoted = quoted.with_leaf_decor(Default::default());
+    let entry = document[table].as_table_like_mut()?.entry_format(&quoted).or_insert(toml_edit::value(value));
+    let comments = entry.as_value()?.decor().clone();
+    *entry = toml_edit::value(value);
+    *entry.as_value_mut()?.decor_mut() = comments;
+    let ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
+    Some(document.to_string().lines().flat_map(|line| [line, ending]).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_new_entry_keeps_the_users_comments_and_line_endings() {
+        for (before, after) in [
+            ("", "[t]\n\"k\" = \"v\"\n"),
+            ("# Ours.\n", "# Ours.\n\n[t]\n\"k\" = \"v\"\n"),
+            ("a = 'b'\r\n", "a = 'b'\r\n\r\n[t]\r\n\"k\" = \"v\"\r\n"),
+            (
+                "[t]\n# Why.\nk = 'old' # Who.\n[u]\n\"k\" = 'x'\n",
+                "[t]\n# Why.\nk = \"v\" # Who.\n[u]\n\"k\" = 'x'\n",
+            ),
+            ("t = { k = 'old' }\n", "t = { k = \"v\" }\n"),
+        ] {
+            assert_eq!(with_entry(before, "t", "k", "v").as_deref(), Some(after));
+        }
+    }
+
+    #[test]
+    fn a_mistake_in_the_settings_is_never_read_as_no_publisher() {
+        for text in [
+            "[publisher]\n'a.example' = 'unsigned'",
+            "[publishers]\n'a.example' = 'sha256:1'",
+            "[publishers]\na.example = 'unsigned'",
+            "[publishers]\n'a.example' = 'unsigned'\n'https://A.example/' = 'unsigned'",
+        ] {
+            assert!(Settings::parse(PathBuf::new(), text.to_owned()).is_err(), "{text}");
+        }
+    }
 }

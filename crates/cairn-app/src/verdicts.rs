@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::failure::Result;
 use cairn_core::report::Report;
 use cairn_core::tree::{Name, Package};
-use cairn_trust::gate::Gate;
+use cairn_trust::gate::{Accept, Gate, Permit};
 use cairn_trust::pins::{self, Pin};
-use cairn_trust::verdict::Status;
 
 use crate::images;
 use crate::publishers::Publishers;
@@ -41,28 +40,18 @@ pub fn judge<'p>(
     Ok(judged)
 }
 
-/// Nobody signs an index, so its image for the gate's platform is judged.
+/// Asks the gate about one pin, and downloads its index if the gate needs that.
 pub(crate) fn pin(from: &Publishers<'_>, gate: &Gate, package: &Name, name: &str, digest: Digest) -> Pin {
-    let mut verdict = gate.verdict_on(package, digest);
-    if verdict.status() == Status::Refused
-        && let Some(image) =
-            images::index(from, name, digest).and_then(|mut images| images.remove(&gate.platform()))
-    {
-        verdict = gate.verdict_on(package, image);
-    }
-    Pin { name: name.to_owned(), digest, verdict }
+    gate.judge_pin(package, name, digest, || images::index(from, name, digest)?.remove(&gate.platform()))
 }
 
-/// Fails unless a build may use the pin, and warns unless it is trusted.
-pub fn admit(pin: &Pin, settings: &Settings, report: &dyn Report) -> Result<()> {
-    let status = pin.verdict.status();
-    if status > Status::Unvouched || status == Status::Unvouched && !settings.unvouched.contains(&pin.digest)
-    {
-        let failure = Failure::new(Kind::Untrusted, format!("{pin} is {}", status.name()));
-        return Err(failure.cause(pin.verdict.summary()).hint("cairn pin    # moves to the current images"));
-    }
-    if status != Status::Trusted {
+/// Asks for a permit with what the settings accept, and warns unless the image is trusted.
+pub fn permit<'a>(pin: &'a Pin, settings: &Settings, report: &dyn Report) -> Result<Permit<'a, Pin>> {
+    // A pin is unsigned only if the settings record its publisher as having no signers.
+    let accept = if settings.unvouched.contains(&pin.digest) { Accept::Unvouched } else { Accept::Unsigned };
+    let permit = pin.permit(accept).map_err(|why| why.suggest("pin    # moves to the current images"))?;
+    if !pin.verdict.is_trusted() {
         report.warn(&format!("{pin}: {}", pin.verdict.summary()));
     }
-    Ok(())
+    Ok(permit)
 }

@@ -8,6 +8,7 @@ use cairn_core::containerfile;
 use cairn_core::digest::Digest;
 use cairn_core::digests;
 use cairn_core::failure::{self, Failure};
+use cairn_core::hint::{Hint, Scope};
 use cairn_core::plan::ImageRef;
 use cairn_core::platform::Platform;
 use cairn_core::store;
@@ -126,42 +127,49 @@ impl Error {
         }
     }
 
-    /// What to try next, if there is something to say: a command or an advice a line.
-    pub fn hint(&self) -> Option<String> {
+    /// What to try next.
+    pub fn hints(&self) -> Vec<Hint> {
         match self {
-            Self::Step(failure) => failure.hint(),
-            Self::DigestDiffers(differences) => differences.first().map(|first| {
-                let name = &first.name;
-                if first.no_modes {
-                    return "move the clone to a disk that keeps permissions: here every file is executable, \
-                            and so it is in the image"
-                        .to_owned();
-                }
-                format!(
-                    "cairn build --update {name}    # if the definition changed on purpose\n\
-                     cairn reproduce {name}    # if it did not"
-                )
-            }),
+            Self::Step(failure) => failure.hints(),
+            Self::DigestDiffers(differences) => {
+                differences.first().map(Difference::hints).unwrap_or_default()
+            }
             Self::Shell { package, stage, .. } => {
-                Some(format!("cairn shell {package}:{stage} -- PROGRAM    # in a stage without /bin/sh"))
+                vec![Hint::Shell(
+                    package.clone(),
+                    format!("{stage} -- PROGRAM    # in a stage without /bin/sh"),
+                )]
             }
-            Self::Foreign { package, source } => Some(match source.as_ref() {
+            Self::Foreign { package, source } => match source.as_ref() {
                 crate::drivers::DriverError::Engine(error) if error.missing => {
-                    "cairn doctor    # says how to install it".to_owned()
+                    command("doctor    # says how to install it")
                 }
-                _ => format!("cairn log {package}"),
-            }),
-            Self::NotBuilt { need, .. } => Some(format!("cairn build {need}")),
+                _ => vec![Hint::Log(package.clone())],
+            },
+            Self::NotBuilt { need, .. } => command(&format!("build {need}")),
             Self::NoImage { .. } => {
-                Some("write a package for it: images from outside the tree are not fetched".to_owned())
+                advice("write a package for it: images from outside the tree are not fetched")
             }
-            error if is_full(error) => Some(FULL.to_owned()),
-            _ => None,
+            error if is_full(error) => command(FULL),
+            _ => Vec::new(),
         }
+    }
+
+    /// The hints as lines of text, for a native build in a package tree.
+    pub fn hint(&self) -> Option<String> {
+        self.hints().iter().map(|hint| Scope::NATIVE.render(hint)).reduce(|text, line| text + "\n" + &line)
     }
 }
 
-const FULL: &str = "cairn gc    # the disk is full: frees what no package of the tree needs";
+fn command(arguments: &str) -> Vec<Hint> {
+    vec![Hint::Command(arguments.to_owned())]
+}
+
+fn advice(lines: &str) -> Vec<Hint> {
+    lines.lines().map(Hint::from).collect()
+}
+
+const FULL: &str = "gc    # the disk is full: frees what no package of the tree needs";
 
 /// What a command that failed for want of space may not have said.
 const FULL_NOTE: &str = " (No space left on device that holds the store)";
@@ -197,6 +205,21 @@ pub struct Difference {
     pub no_modes: bool,
     /// Which platform it was built for.
     pub platform: Platform,
+}
+
+impl Difference {
+    fn hints(&self) -> Vec<Hint> {
+        if self.no_modes {
+            return advice(
+                "move the clone to a disk that keeps permissions: here every file is executable, \
+                 and so it is in the image",
+            );
+        }
+        vec![
+            Hint::Command(format!("build --update {}    # if the definition changed on purpose", self.name)),
+            Hint::Command(format!("reproduce {}    # if it did not", self.name)),
+        ]
+    }
 }
 
 fn differences(all: &[Difference]) -> String {
@@ -278,50 +301,46 @@ fn ended(status: &Status, refusal: Option<&Refusal>) -> String {
 }
 
 impl StepFailure {
-    fn hint(&self) -> Option<String> {
-        let package = &self.package;
+    fn hints(&self) -> Vec<Hint> {
+        let package = self.package.clone();
         match &self.cause {
-            Cause::Sandbox(cairn_sandbox::Error::Exec { .. }) => Some(
-                "check the program's path and mode, and that the stage contains its interpreter".to_owned(),
-            ),
-            Cause::Sandbox(error) => {
-                let doctor = "cairn doctor    # says what this machine lacks";
-                Some(error.remedy().unwrap_or_else(|| doctor.to_owned()))
+            Cause::Sandbox(cairn_sandbox::Error::Exec { .. }) => {
+                advice("check the program's path and mode, and that the stage contains its interpreter")
             }
-            cause if is_full(cause) => Some(FULL.to_owned()),
-            Cause::Command { refusal: Some(cairn_sandbox::Refusal::Network(_)), .. }
+            Cause::Sandbox(error) => match error.remedy() {
+                Some(remedy) => advice(&remedy),
+                None => command("doctor    # says what this machine lacks"),
+            },
+            cause if is_full(cause) => command(FULL),
+            Cause::Command { refusal: Some(Refusal::Network(_)), .. }
                 if package.group() == cairn_core::tree::application::GROUP =>
             {
-                Some(
-                    "add --allow-network, or take dependencies from a lock file: docs/applications.md"
-                        .to_owned(),
-                )
+                advice("add --allow-network, or take dependencies from a lock file: docs/applications.md")
             }
             Cause::Command { .. } => {
-                Some(format!("cairn log {package}\ncairn shell {package}:{}", self.stage))
+                vec![Hint::Log(package.clone()), Hint::Shell(package, self.stage.clone())]
             }
             Cause::Source(source) if source.wrong_hash => {
-                Some("if upstream moved, compare the files before changing the checksum".to_owned())
+                advice("if upstream moved, compare the files before changing the checksum")
             }
-            Cause::Source(source) if source.offline => Some(format!("cairn fetch {package}")),
+            Cause::Source(source) if source.offline => vec![Hint::Fetch(vec![package])],
             Cause::Source(_) => {
-                Some("give another location in mirrors.tsv, or a directory in CAIRN_SOURCES".to_owned())
+                advice("give another location in mirrors.tsv, or a directory in CAIRN_SOURCES")
             }
             Cause::Io(error) if error.kind() == io::ErrorKind::InvalidFilename => {
-                Some("shorten the path, or delete it in the RUN that creates it".to_owned())
+                advice("shorten the path, or delete it in the RUN that creates it")
             }
-            Cause::Layers(_) => Some(
+            Cause::Layers(_) => advice(
                 "FROM scratch AS all    # a stage that takes the files of many copies,\n\
-                 COPY --from=all / /    # and a last stage that has them in one layer"
-                    .to_owned(),
+                 COPY --from=all / /    # and a last stage that has them in one layer",
             ),
             Cause::Layer(layer::Error::Times(times::Error::Undecided(_))) => {
-                Some("COPY --link …    # or ADD --link: always writes the file".to_owned())
+                advice("COPY --link …    # or ADD --link: always writes the file")
             }
             Cause::Layer(layer::Error::Times(times::Error::Lost(path)) | layer::Error::BeforeEpoch(path)) => {
-                Some(format!("touch /{path}    # gives it the time of the build"))
+                advice(&format!("touch /{path}    # gives it the time of the build"))
             }
-            _ => None,
+            _ => Vec::new(),
         }
     }
 }
@@ -358,7 +377,12 @@ impl From<&Error> for Failure {
             }
             below = error.source();
         }
-        let hints = error.hint().unwrap_or_default();
-        hints.lines().fold(failure, Failure::hint)
+        Failure { hints: error.hints(), ..failure }
+    }
+}
+
+impl From<Error> for Failure {
+    fn from(error: Error) -> Failure {
+        Failure::from(&error)
     }
 }

@@ -9,6 +9,7 @@
 //! Hint: compare the two files before you change the definition
 //! ```
 
+use crate::hint::{Hint, Scope};
 use crate::json::Value;
 use crate::text::{redact, visible, visible_line};
 
@@ -54,7 +55,7 @@ pub struct Failure {
     /// Outermost first; each may have several lines.
     pub causes: Vec<String>,
     /// Commands or steps to try next.
-    pub hints: Vec<String>,
+    pub hints: Vec<Hint>,
 }
 
 pub type Result<T> = std::result::Result<T, Failure>;
@@ -91,9 +92,14 @@ impl Failure {
         self
     }
 
-    pub fn hint(mut self, hint: impl Into<String>) -> Failure {
+    pub fn hint(mut self, hint: impl Into<Hint>) -> Failure {
         self.hints.push(hint.into());
         self
+    }
+
+    /// Suggests `cairn ARGUMENTS`.
+    pub fn suggest(self, arguments: impl Into<String>) -> Failure {
+        self.hint(Hint::Command(arguments.into()))
     }
 
     /// What and why, in one line.
@@ -103,27 +109,27 @@ impl Failure {
     }
 
     /// The lines for a terminal.
-    pub fn text(&self, colours: bool) -> String {
+    pub fn text(&self, scope: &Scope, colours: bool) -> String {
         let (red, bold, end) = if colours { ("\x1b[1;31m", "\x1b[1m", "\x1b[0m") } else { ("", "", "") };
         let mut text = format!("{red}Error:{end} {}\n", visible(&self.what));
         for cause in &self.causes {
             text += &format!("{bold}Caused by:{end} {}\n", visible(cause.trim_end()));
         }
         for hint in &self.hints {
-            text += &format!("{bold}Hint:{end} {}\n", visible(hint));
+            text += &format!("{bold}Hint:{end} {}\n", visible(scope.render(hint)));
         }
         redact(&text)
     }
 
     /// The same facts for a script.
-    pub fn json(&self) -> Value {
+    pub fn json(&self, scope: &Scope) -> Value {
         Value::object([
             ("event", Value::from("error")),
             ("kind", self.kind.name().into()),
             ("status", Value::Number(self.kind.status().into())),
             ("message", self.what.as_str().into()),
             ("causes", Value::strings(self.causes.iter().cloned())),
-            ("hints", Value::strings(self.hints.iter().cloned())),
+            ("hints", Value::strings(self.hints.iter().map(|hint| scope.render(hint)))),
         ])
     }
 }
@@ -142,9 +148,9 @@ mod tests {
     fn a_failure_says_what_why_and_what_next_in_that_order() {
         let failure = Failure::new(Kind::Differs, "core/zlib: the digest differs")
             .cause("expected sha256:aa, got sha256:bb")
-            .hint("cairn diff core/zlib");
+            .suggest("diff core/zlib");
         assert_eq!(
-            failure.text(false),
+            failure.text(&Scope::NATIVE, false),
             "Error: core/zlib: the digest differs\n\
              Caused by: expected sha256:aa, got sha256:bb\n\
              Hint: cairn diff core/zlib\n"
@@ -154,9 +160,9 @@ mod tests {
 
     #[test]
     fn a_script_reads_the_same_facts_as_json() {
-        let failure = Failure::usage("no such \"thing\"").hint("cairn graph");
+        let failure = Failure::usage("no such \"thing\"").suggest("graph");
         assert_eq!(
-            failure.json().compact(),
+            failure.json(&Scope::NATIVE).compact(),
             r#"{"event":"error","kind":"usage","status":2,"message":"no such \"thing\"","causes":[],"hints":["cairn graph"]}"#
         );
     }

@@ -98,6 +98,17 @@ pub fn sound(tree: &Tree) -> Vec<Name> {
     sound
 }
 
+/// The `changed` packages, and all in `order` that are built from them, directly or not.
+pub fn affected(order: &[Node], changed: impl IntoIterator<Item = Name>) -> BTreeSet<Name> {
+    let mut affected = BTreeSet::from_iter(changed);
+    for node in order {
+        if node.needs.iter().any(|need| affected.contains(need)) {
+            affected.insert(node.name.clone());
+        }
+    }
+    affected
+}
+
 /// Who needs each package directly.
 fn dependents(edges: &BTreeMap<Name, Vec<Name>>) -> BTreeMap<&Name, Vec<&Name>> {
     let mut dependents: BTreeMap<&Name, Vec<&Name>> = BTreeMap::new();

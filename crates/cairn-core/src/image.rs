@@ -29,8 +29,6 @@ pub const MANIFEST_TYPE: &str = "application/vnd.oci.image.manifest.v1+json";
 pub const CONFIG_TYPE: &str = "application/vnd.oci.image.config.v1+json";
 /// Media type of the only kind of layer there is: an uncompressed tar.
 pub const LAYER_TYPE: &str = "application/vnd.oci.image.layer.v1.tar";
-/// Media type of an index.
-pub const INDEX_TYPE: &str = "application/vnd.oci.image.index.v1+json";
 /// The time of everything: `SOURCE_DATE_EPOCH=0`.
 pub const CREATED: &str = "1970-01-01T00:00:00Z";
 /// The `PATH` that BuildKit gives to every Linux stage whose base sets none.

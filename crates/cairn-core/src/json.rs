@@ -19,9 +19,13 @@
 
 mod parse;
 mod print;
+#[cfg(feature = "serde")]
+mod typed;
 
 pub use parse::{Error, MAX_DEPTH, Reason};
 pub(crate) use parse::{Pieces, strings};
+#[cfg(feature = "serde")]
+pub use typed::from_slice;
 
 /// One JSON value. An object keeps its members in the order they were given.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -15,10 +15,8 @@
 
 mod gzip;
 mod import;
-mod tags;
 
 pub use import::import;
-pub use tags::{PLATFORM_REFERENCE, REFERENCE, index_entries, tagged};
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -28,7 +26,9 @@ use std::path::{Path, PathBuf};
 
 use crate::digest::{Digest, Hasher};
 use crate::image::{self, CREATED, Image, MANIFEST_TYPE};
+use crate::index::{Descriptor, Index, REFERENCE};
 use crate::json::Value;
+use crate::reference::{is_host, split_tag};
 use crate::store::{self, Store};
 use crate::tar::{Entry, Kind, WriteError, Writer};
 
@@ -68,7 +68,7 @@ pub fn export_tar<W: Write>(store: &Store, images: &[(String, Digest)], out: W) 
     Ok(write_tar(store, &named(store, images)?, out)?.flush()?)
 }
 
-fn write_tar<W: Write>(store: &Store, named: &BTreeMap<Reference, Loaded>, out: W) -> Result<W, Error> {
+fn write_tar<W: Write>(store: &Store, named: &BTreeMap<ImageName, Loaded>, out: W) -> Result<W, Error> {
     let mut writer = Writer::new(out);
     directory(&mut writer, "blobs")?;
     directory(&mut writer, "blobs/sha256")?;
@@ -97,10 +97,10 @@ pub fn image(store: &Store, manifest: &Digest) -> Result<Image, Error> {
     Ok(load(store, &manifest.to_string(), manifest)?.image)
 }
 
-fn named(store: &Store, images: &[(String, Digest)]) -> Result<BTreeMap<Reference, Loaded>, Error> {
+fn named(store: &Store, images: &[(String, Digest)]) -> Result<BTreeMap<ImageName, Loaded>, Error> {
     let mut named = BTreeMap::new();
     for (name, digest) in images {
-        let reference = Reference::parse(name)?;
+        let reference = ImageName::parse(name)?;
         if named.insert(reference, load(store, name, digest)?).is_some() {
             return Err(Error::NameTwice { name: name.clone() });
         }
@@ -130,15 +130,15 @@ pub const LOCAL: &str = "localhost/";
 
 /// `REPOSITORY:TAG`, both in the spelling that all engines accept.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Reference {
+struct ImageName {
     repository: String,
     tag: String,
 }
 
-impl Reference {
-    fn parse(name: &str) -> Result<Reference, Error> {
-        let (repository, tag) =
-            name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).unwrap_or((name, "latest"));
+impl ImageName {
+    fn parse(name: &str) -> Result<ImageName, Error> {
+        let (repository, tag) = split_tag(name);
+        let tag = tag.unwrap_or("latest");
         let path =
             match repository.split_once('/').and_then(|(host, path)| Some((host.split_once(':')?, path))) {
                 Some(((host, port), path)) if port.parse::<u16>().is_ok() => format!("{host}/{path}"),
@@ -157,7 +157,7 @@ impl Reference {
         if repository.len() > 200 || !path.split('/').all(component) || !tag_ok {
             return Err(Error::Name { name: name.to_owned() });
         }
-        Ok(Reference { repository: repository.to_owned(), tag: tag.to_owned() })
+        Ok(ImageName { repository: repository.to_owned(), tag: tag.to_owned() })
     }
 
     /// As cairn calls the image.
@@ -168,7 +168,7 @@ impl Reference {
     /// For Podman and containerd, which take one name.
     fn with_registry(&self) -> String {
         let registry = match self.repository.split_once('/') {
-            Some((host, _)) if host == "localhost" || host.contains(['.', ':']) => "",
+            Some((host, _)) if is_host(host) => "",
             Some(_) => "docker.io/",
             None => "docker.io/library/",
         };
@@ -206,30 +206,20 @@ fn version() -> Value {
     Value::object([("imageLayoutVersion", "1.0.0".into())])
 }
 
-fn index(images: &BTreeMap<Reference, Loaded>) -> Value {
-    let entries = images.iter().map(|(reference, loaded)| {
-        let annotations = [
-            ("io.containerd.image.name", reference.with_registry().into()),
-            ("org.opencontainers.image.created", CREATED.into()),
-            ("org.opencontainers.image.ref.name", reference.short().into()),
-        ];
-        let size = i64::try_from(loaded.manifest_size).expect("documents are short");
-        Value::object([
-            ("mediaType", MANIFEST_TYPE.into()),
-            ("digest", loaded.image.manifest.to_string().into()),
-            ("size", size.into()),
-            ("annotations", Value::object(annotations)),
-            ("platform", image::platform(&loaded.image.config)),
-        ])
+fn index(images: &BTreeMap<ImageName, Loaded>) -> Value {
+    let entries = images.iter().map(|(name, loaded)| {
+        Descriptor::new(MANIFEST_TYPE, loaded.image.manifest, loaded.manifest_size)
+            .with_annotations(&[
+                ("io.containerd.image.name", &name.with_registry()),
+                ("org.opencontainers.image.created", CREATED),
+                (REFERENCE, &name.short()),
+            ])
+            .with("platform", image::platform(&loaded.image.config))
     });
-    Value::object([
-        ("schemaVersion", 2.into()),
-        ("mediaType", image::INDEX_TYPE.into()),
-        ("manifests", Value::Array(entries.collect())),
-    ])
+    Index { manifests: entries.collect() }.into_json()
 }
 
-fn docker_manifest(images: &BTreeMap<Reference, Loaded>) -> Value {
+fn docker_manifest(images: &BTreeMap<ImageName, Loaded>) -> Value {
     let entries = images.iter().map(|(reference, Loaded { image, .. })| {
         let layers = image.layers.iter().map(|layer| blob_path(&layer.digest));
         Value::object([
@@ -295,5 +285,5 @@ pub fn tag(version: &str) -> String {
 
 /// Fails if [`export`] would not take this name.
 pub fn check_name(name: &str) -> Result<(), Error> {
-    Reference::parse(name).map(drop)
+    ImageName::parse(name).map(drop)
 }

@@ -32,6 +32,19 @@ impl Platform {
         }
     }
 
+    /// The second of the two platforms.
+    pub fn other(self) -> Platform {
+        match self {
+            Platform::Amd64 => Platform::Arm64,
+            Platform::Arm64 => Platform::Amd64,
+        }
+    }
+
+    /// Whether this machine builds for it under the emulator.
+    pub fn is_emulated(self) -> bool {
+        self == Platform::Arm64 && self != Platform::NATIVE
+    }
+
     /// As an image's config names it.
     pub fn architecture(self) -> &'static str {
         self.as_str().trim_start_matches("linux/")

@@ -35,6 +35,7 @@ use crate::snapshot;
 use cairn_core::digest::{self, Digest};
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::report::Report;
+use cairn_core::url::is_http;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io;
@@ -297,10 +298,6 @@ impl Place {
             Place::Unknown(location.to_owned())
         }
     }
-}
-
-fn is_http(location: &str) -> bool {
-    location.starts_with("http://") || location.starts_with("https://")
 }
 
 impl std::fmt::Display for Place {

@@ -10,6 +10,7 @@ use cairn_core::image::{self, MAX_DOCUMENT};
 use cairn_core::layout;
 use cairn_core::report::Report;
 use cairn_core::store::{Lock, Store};
+use cairn_core::url::is_url;
 use flate2::read::GzDecoder;
 use std::fs::{self, File};
 use std::io::{self, Read};
@@ -36,9 +37,8 @@ pub fn pull(store: &Store, places: &[String], manifest: &Digest, output: &dyn Re
 pub fn document(store: &Store, place: &str, path: &str) -> std::result::Result<Vec<u8>, String> {
     let (location, limit) = (format!("{}/{path}", place.trim_end_matches('/')), 4 * MAX_DOCUMENT as u64);
     let directory = store.tmp_dir().map_err(|e| e.to_string())?;
-    let file =
-        if place.contains("://") { directory.path().join("document") } else { location.clone().into() };
-    if place.contains("://") {
+    let file = if is_url(place) { directory.path().join("document") } else { location.clone().into() };
+    if is_url(place) {
         fetch::limited(&location, &file, limit, &mut |_| {}).map_err(|e| format!("{path}: {e}"))?;
     }
     if !file.metadata().is_ok_and(|meta| meta.is_file() && meta.len() <= limit) {
@@ -56,7 +56,7 @@ pub fn from(
 ) -> std::result::Result<u64, String> {
     let copy =
         registry::Repository::at(place).map(|repository| repository.copy(store, manifest)).transpose()?;
-    if copy.is_some() || !place.contains("://") {
+    if copy.is_some() || !is_url(place) {
         let directory = copy.as_ref().map_or(Path::new(place), |copy| copy.path());
         let image = layout::import(store, directory, manifest).map_err(|e| e.to_string())?;
         return Ok(image.layers.iter().map(|layer| layer.size).sum());

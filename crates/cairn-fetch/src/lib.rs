@@ -1,4 +1,4 @@
-//! Everything that speaks to a network.
+//! Everything that speaks to a network, including git and skopeo.
 //!
 //! [`fetch`] brings sources by hash, [`index`] asks apt which there are. Nothing that comes from here is believed:
 //! a hash that the package definition states decides, and what does not match it
@@ -6,10 +6,15 @@
 #![forbid(unsafe_code)]
 
 mod apt;
-mod date;
 pub mod fetch;
+pub mod git;
+#[cfg(feature = "images")]
 pub mod image;
+#[cfg(feature = "index")]
 pub mod index;
+pub mod program;
 pub mod settings;
+#[cfg(feature = "images")]
+pub mod skopeo;
 pub mod snapshot;
 pub mod sources;

@@ -76,6 +76,6 @@ fn parse(setting: &str) -> Option<(&'static str, &str)> {
     let (kind, url) = named.map_or(("debian", setting), |(kind, url)| (kind.trim(), url.trim()));
     let name =
         variables().find(|name| *name == kind || *name == format!("{}_MIRROR", kind.to_uppercase()))?;
-    let is_url = ["http://", "https://", "file:/"].iter().any(|scheme| url.starts_with(scheme));
+    let is_url = cairn_core::url::is_http(url) || url.starts_with("file:/");
     (url.is_empty() || is_url && !url.contains(char::is_whitespace)).then_some((name, url))
 }

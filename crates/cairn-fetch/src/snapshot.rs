@@ -13,9 +13,10 @@ pub fn split(url: &str) -> Option<(&str, &str)> {
 }
 
 /// The URL of the file at `pool`, which an index listed at `date`, in seconds since 1970.
+#[cfg(feature = "index")]
 pub fn url(base: &str, date: u64, pool: &str) -> String {
     // The archive serves its last import before the time stamp, and imports an index some time after its date.
-    let stamp = crate::date::hour_stamp(date + 6 * 3600);
+    let stamp = cairn_core::date::hour_stamp(date + 6 * 3600);
     let archive = if pool.starts_with("pool/updates/") { "-security" } else { "" };
     format!("{}{archive}/{stamp}/{pool}", base.trim_end_matches("-security"))
 }

@@ -6,6 +6,7 @@ use std::io::Read;
 use crate::archive::{self, Error, Limits};
 use crate::licence;
 use crate::scan::Root;
+use cairn_core::url::split_scheme;
 
 /// How sources are built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -150,7 +151,7 @@ pub fn name_and_version(file: &str) -> Option<(String, String)> {
 
 /// The version in a URL. Forges name an archive after its tag, or add `/download`.
 pub fn version(url: &str) -> Option<String> {
-    let path = url.split(['?', '#']).next()?.split_once("://").map_or(url, |(_, rest)| rest);
+    let (_, path) = split_scheme(url.split(['?', '#']).next()?);
     let in_part = |part: &str| {
         // Debian's names can contain a number, as in `lua5.4_5.4.9.orig.tar.gz`.
         let part =

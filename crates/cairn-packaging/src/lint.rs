@@ -30,7 +30,15 @@ pub struct Finding {
     pub shown: String,
 }
 
+/// Rules that are newer than a released version. A tree that passed then must still pass, so these only warn.
+const WARNINGS: [&str; 1] = ["second-place"];
+
 impl Finding {
+    /// Whether `lint` passes in spite of it.
+    pub fn is_warning(&self) -> bool {
+        WARNINGS.contains(&self.rule)
+    }
+
     /// One about a whole file.
     fn about(rule: &'static str, place: String, message: String, hint: String) -> Finding {
         let shown = format!("{place}: {message} [{rule}]\n       = {hint}");

@@ -6,18 +6,18 @@
 //! uv.lock, pylock.toml, poetry.lock     a package's files, each with its SHA-256
 //! ```
 //!
+//! Each format has one reader, for applications and for lists of sources.
+//!
 //! Only what a registry has can be fetched by name: a Git repository or another folder in a lock file is an
 //! error that names it, but for the project's own packages, which are in its source archive.
 
+pub mod cargo;
 pub mod npm;
 pub mod python;
 
 use crate::guess::is_version;
 use cairn_core::digest::Digest;
-use cairn_core::json::Value;
-use cairn_core::plan::Registry;
 use cairn_core::text::without_mark;
-use cairn_fetch::fetch::DEFAULT_SOURCE;
 use sha1::Sha1;
 use sha2::{Digest as _, Sha512};
 use std::collections::BTreeSet;
@@ -126,90 +126,57 @@ pub fn conversion(name: &str) -> Option<String> {
 
 /// Reads a lock file of any known kind.
 pub fn read(text: &str, options: Options<'_>) -> Result<Lock, Error> {
-    let text = without_mark(text);
-    let mut lock = match text.trim_start().starts_with('{') {
-        true => {
-            npm::read(&Value::parse(text.as_bytes()).map_err(|e| Error::Syntax(e.to_string()))?, options)?
-        }
-        false => {
-            let table: toml::Table =
-                text.parse().map_err(|e: toml::de::Error| Error::Syntax(e.to_string()))?;
-            let packages = table.get("package").or_else(|| table.get("packages"));
-            let packages = packages.and_then(toml::Value::as_array).ok_or(Error::Kind)?;
-            let metadata = table.get("metadata");
-            let keys = ["sdist", "wheels", "files", "archive", "vcs", "hashes", "content-hash"];
-            let is_python = packages.iter().chain(metadata).any(|table| {
-                keys.iter().any(|key| table.get(key).is_some())
-                    || table.get("source").is_some_and(toml::Value::is_table)
-            });
-            if is_python {
-                python::read(packages, metadata, options)?
-            } else {
-                crates(packages, metadata, options)?
-            }
-        }
+    let mut lock = if without_mark(text).trim_start().starts_with('{') {
+        npm::NpmLock::parse(text)?.sources(options)?
+    } else if is_python(&parse_toml(text)?)? {
+        python::PythonLock::parse(text)?.sources(options)?
+    } else {
+        cargo::CargoLock::parse(text)?.sources(options)?
     };
-    if let Some(version) =
-        lock.version.take_if(|version| !is_version(version)).filter(|text| !text.is_empty())
-    {
-        return Err(Error::Version(version));
-    }
+    lock.version = match lock.version {
+        Some(version) if version.is_empty() => None,
+        Some(version) if !is_version(&version) => return Err(Error::Version(version)),
+        version => version,
+    };
     lock.files.sort();
     lock.files.dedup();
     if lock.files.is_empty() { Err(Error::Empty) } else { Ok(lock) }
 }
 
-fn text<'a>(table: &'a toml::Value, key: &str) -> &'a str {
-    table.get(key).and_then(toml::Value::as_str).unwrap_or_default()
+fn parse_toml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Error> {
+    toml::from_str(without_mark(text)).map_err(|error| Error::Syntax(error.to_string()))
 }
 
-fn crates(
-    packages: &[toml::Value],
-    metadata: Option<&toml::Value>,
-    options: Options<'_>,
-) -> Result<Lock, Error> {
-    let (own, others): (Vec<_>, Vec<_>) =
-        packages.iter().partition(|package| package.get("source").is_none());
-    let mut lock = Lock { version: project_version(&own, options.project), ..Lock::default() };
-    for package in others {
-        let [name, version, source] = ["name", "version", "source"].map(|key| text(package, key));
-        if !source.starts_with("registry+") && !source.starts_with("sparse+") {
-            return Err(Error::Elsewhere(format!("{name} ({source})")));
-        }
-        if source != DEFAULT_SOURCE {
-            lock.remarks.push(format!(
-                "{name} {version} is from another registry, {source}: run `cargo fetch` in the project first, \
-                 or give its URL in mirrors.tsv"
-            ));
-        }
-        // The first format kept checksums in a separate table.
-        let old = || sha256(text(metadata?, &format!("checksum {name} {version} ({source})")));
-        let hash =
-            sha256(text(package, "checksum")).or_else(old).ok_or_else(|| Error::NoHash(name.to_owned()))?;
-        lock.files
-            .push(Locked { location: format!("{}/{name}/{name}-{version}.crate", Registry::Crates), hash });
-    }
-    Ok(lock)
+/// Cargo and Python's tools all write a list of packages in TOML. Only the keys tell them apart.
+fn is_python(document: &toml::Table) -> Result<bool, Error> {
+    let packages = document.get("package").or_else(|| document.get("packages"));
+    let packages = packages.and_then(toml::Value::as_array).ok_or(Error::Kind)?;
+    let keys = ["sdist", "wheels", "files", "archive", "vcs", "hashes", "content-hash"];
+    Ok(packages.iter().chain(document.get("metadata")).any(|table| {
+        keys.iter().any(|key| table.get(key).is_some())
+            || table.get("source").is_some_and(toml::Value::is_table)
+    }))
+}
+
+/// A package of the project itself.
+struct Member<'a> {
+    name: &'a str,
+    version: &'a str,
+    dependencies: Vec<&'a str>,
 }
 
 /// The version of a workspace: that of the member called `project`, or else of the largest that no other needs.
-fn project_version(members: &[&toml::Value], project: &str) -> Option<String> {
-    fn dependencies(member: &toml::Value) -> impl Iterator<Item = &str> {
-        let list = member.get("dependencies").and_then(toml::Value::as_array).into_iter().flatten();
-        list.filter_map(|entry| entry.as_str().unwrap_or_else(|| text(entry, "name")).split(' ').next())
-    }
-    let needed: BTreeSet<&str> = members.iter().flat_map(|member| dependencies(member)).collect();
-    let main = members.iter().max_by_key(|member| {
-        let name = text(member, "name");
+fn project_version(members: Vec<Member<'_>>, project: &str) -> Option<String> {
+    let needed: BTreeSet<&str> = members.iter().flat_map(|member| &member.dependencies).copied().collect();
+    let main = members.iter().max_by_key(|Member { name, version, dependencies }| {
         let is_named = name.replace('_', "-").eq_ignore_ascii_case(project);
-        (is_named, text(member, "version") != "0.0.0", !needed.contains(name), dependencies(member).count())
+        (is_named, *version != "0.0.0", !needed.contains(name), dependencies.len())
     });
-    main.map(|member| text(member, "version").to_owned())
+    main.map(|member| member.version.to_owned())
 }
 
 fn sha256(text: &str) -> Option<Hash> {
-    let text = text.strip_prefix("sha256:").unwrap_or(text);
-    format!("sha256:{text}").parse().ok().map(Hash::Sha256)
+    cairn_core::text::hash(text).map(Hash::Sha256)
 }
 
 #[cfg(test)]

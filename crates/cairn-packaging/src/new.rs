@@ -14,6 +14,7 @@ use crate::{Context, guess};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::{Name, RECIPE, TEST};
+use cairn_core::url::is_http;
 use cairn_fetch::fetch::debian::spelled;
 use cairn_fetch::index::{Index, Query};
 use cairn_fetch::sources::{import, import_with};
@@ -75,12 +76,12 @@ pub fn write(dir: &Path, name: &str, text: &str) -> Result<()> {
 /// Brings the archive into the store, whatever it was called on the command line.
 pub fn archive(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
     let (given, store) = (args.source, context.store);
-    let (url, checksum) = if given.starts_with("https://") || given.starts_with("http://") {
+    let (url, checksum) = if is_http(given) {
         (given, import_with(store, given, |file| context.fetcher.unhashed(given, file))?)
     } else if Path::new(given).is_file() {
         let url = args.url.ok_or_else(|| {
             Failure::usage(format!("the definition needs an address for {given}"))
-                .hint(format!("cairn new {} {given} --url https://…", args.name))
+                .suggest(format!("new {} {given} --url https://…", args.name))
         })?;
         (url, import(store, Path::new(given))?)
     } else {

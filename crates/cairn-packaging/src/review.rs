@@ -18,7 +18,10 @@ pub mod sources;
 use cairn_core::failure::{Result, doing};
 use cairn_core::text::{is_text, visible};
 use cairn_core::tree::{FileKind, Package};
+use cairn_fetch::program;
 use std::fs;
+use std::path::Path;
+use std::process::Command;
 
 /// Where a review is written to. Control characters are escaped on the way.
 #[derive(Clone, Copy)]
@@ -31,6 +34,14 @@ impl Report<'_> {
 
     pub fn text(self, text: &str) {
         self.0(&visible(text));
+    }
+
+    /// A unified diff of two files, which are shown as versions of `path`.
+    fn diff(self, path: &str, [old, new]: [&Path; 2]) -> Result<()> {
+        let mut diff = Command::new("diff");
+        diff.args(["-au", "--label", &format!("a/{path}"), "--label", &format!("b/{path}")]);
+        self.text(&program::differences(diff.args([old, new]))?.unwrap_or_default());
+        Ok(())
     }
 }
 

@@ -88,7 +88,7 @@ pub fn relock(
 ) -> Result<(usize, usize)> {
     let heading = locked::heading(package).ok_or_else(|| {
         Failure::usage(format!("{} was not generated from a lock file", package.name))
-            .hint(format!("cairn new crates/NAME {}", file.display()))
+            .suggest(format!("new crates/NAME {}", file.display()))
     })?;
     let list = locked::list(context, &package.name, file, omit_dev || heading.contains("--omit-dev"))?;
     let changed =

@@ -16,6 +16,7 @@ pub use component::Component;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
+use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::folder::{Error, Folder};
@@ -73,64 +74,49 @@ fn fixes_by_cve(images: &[Scanned]) -> BTreeMap<&str, Fixes<'_>> {
     by_cve
 }
 
-fn pair(key: &str, text: &str) -> Value {
-    Value::object([(key, Value::from(text))])
-}
-
 fn vex(repository: &str, day: &str, by_cve: &BTreeMap<&str, Fixes<'_>>) -> Value {
-    let statements = Value::Array(by_cve.iter().map(|(cve, fixes)| statement(cve, fixes)).collect());
+    let statements: Vec<_> = by_cve.iter().map(|(cve, fixes)| statement(cve, fixes)).collect();
     // The document is named after its content.
-    let hash = Digest::of(statements.compact().as_bytes());
-    Value::object([
-        ("@context", Value::from("https://openvex.dev/ns/v0.2.0")),
-        ("@id", format!("urn:cairn:vex:{}", hash.hex()).into()),
-        ("author", if repository.is_empty() { "cairn".into() } else { repository.into() }),
-        ("timestamp", day.into()),
-        ("version", Value::Number(1)),
-        ("statements", statements),
-    ])
+    let hash = Digest::of(Value::of(&statements).compact().as_bytes());
+    Value::of(&json!({
+        "@context": "https://openvex.dev/ns/v0.2.0",
+        "@id": format!("urn:cairn:vex:{}", hash.hex()),
+        "author": if repository.is_empty() { "cairn" } else { repository },
+        "timestamp": day,
+        "version": 1,
+        "statements": statements,
+    }))
 }
 
-fn statement(cve: &str, fixes: &Fixes<'_>) -> Value {
-    let mut by_image: BTreeMap<&str, Vec<Value>> = BTreeMap::new();
+fn statement(cve: &str, fixes: &Fixes<'_>) -> serde_json::Value {
+    let mut by_image: BTreeMap<&str, Vec<_>> = BTreeMap::new();
     for (purl, (_, images)) in fixes {
         for image in images {
-            by_image.entry(image).or_default().push(pair("@id", purl));
+            by_image.entry(image).or_default().push(json!({"@id": purl}));
         }
     }
-    let products = by_image.into_iter().map(|(image, components)| {
-        Value::object([("@id", Value::from(image)), ("subcomponents", Value::Array(components))])
-    });
-    Value::object([
-        ("vulnerability", pair("name", cve)),
-        ("products", Value::Array(products.collect())),
-        ("status", "fixed".into()),
-    ])
+    let products: Vec<_> =
+        by_image.iter().map(|(image, parts)| json!({"@id": image, "subcomponents": parts})).collect();
+    json!({"vulnerability": {"name": cve}, "products": products, "status": "fixed"})
 }
 
 /// OSV's schema allows only registered id prefixes and ecosystems, and cairn has neither. So the id
 /// starts with `x_`, and the package is named in `database_specific`.
 fn osv(cve: &str, day: &str, fixes: &Fixes<'_>) -> Value {
     let affected = fixes.values().map(|(component, images)| {
-        let events = vec![pair("introduced", "0"), pair("fixed", &component.version)];
-        let range = Value::object([("type", Value::from("ECOSYSTEM")), ("events", Value::Array(events))]);
-        let package = Value::object([
-            ("name", Value::from(component.name.as_str())),
-            ("purl", component.purl.as_str().into()),
-            ("fixed_images", Value::strings(images.iter().map(String::as_str))),
-        ]);
-        Value::object([("ranges", Value::Array(vec![range])), ("database_specific", package)])
+        json!({
+            "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": component.version}]}],
+            "database_specific": {"name": component.name, "purl": component.purl, "fixed_images": images},
+        })
     });
-    let details =
-        "The patch does not change the version. Only the images in fixed_images are known to have it.";
-    Value::object([
-        ("schema_version", Value::from("1.7.0")),
-        ("id", format!("x_CAIRN-{cve}").into()),
-        ("modified", day.into()),
-        ("upstream", Value::strings([cve])),
-        ("details", details.into()),
-        ("affected", Value::Array(affected.collect())),
-    ])
+    Value::of(&json!({
+        "schema_version": "1.7.0",
+        "id": format!("x_CAIRN-{cve}"),
+        "modified": day,
+        "upstream": [cve],
+        "details": "The patch does not change the version. Only the images in fixed_images are known to have it.",
+        "affected": Vec::from_iter(affected),
+    }))
 }
 
 #[cfg(test)]
@@ -158,7 +144,7 @@ mod tests {
             images[0].image.hex()
         );
         let statement = statement("CVE-2030-1111", &by_cve["CVE-2030-1111"]);
-        assert_eq!(statement.get("products").map(Value::compact), Some(products));
+        assert_eq!(statement["products"].to_string(), products);
     }
 
     #[test]

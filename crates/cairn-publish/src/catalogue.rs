@@ -1,8 +1,7 @@
 //! The catalogue: what there is, who rebuilt it, and how to get it, for people.
 //!
 //! Pages without requests to elsewhere, readable on a phone and without scripts; two short
-//! scripts add the search and the copy buttons. What packages say of themselves is text
-//! and stays text ([`html::escape`]).
+//! scripts add the search and the copy buttons. The pages are in `templates/`, which escape every value.
 
 mod check;
 mod front;
@@ -19,6 +18,9 @@ use cairn_trust::verdict::Verdict;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use self::front::FrontPage;
+use self::package::{FilesPage, PackagePage};
+use self::picture::Picture;
 use crate::contents::File;
 use crate::folder::{Error, Folder};
 
@@ -57,15 +59,6 @@ pub struct Site {
 impl Site {
     fn name(&self) -> &str {
         self.team.name.as_deref().unwrap_or("cairn")
-    }
-
-    /// What a page without a verdict says in a tree without signers.
-    fn warning(&self) -> &'static str {
-        if self.root.is_some() {
-            ""
-        } else {
-            "<p class=\"verdict wait\">Nobody has signed these images.</p>\n"
-        }
     }
 }
 
@@ -124,6 +117,12 @@ pub struct Source {
     pub here: bool,
 }
 
+impl Source {
+    fn file_name(&self) -> &str {
+        self.place.rsplit('/').next().unwrap_or_default()
+    }
+}
+
 /// Writes all pages. The front page comes last: it names the others.
 pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Error> {
     let mut users: BTreeMap<&Name, Vec<&Name>> = BTreeMap::new();
@@ -138,14 +137,17 @@ pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Erro
     folder.put("search.js", include_bytes!("catalogue/search.js"))?;
     for entry in entries {
         let used_by = users.get(&entry.name).map_or(&[][..], Vec::as_slice);
-        let page = package::page(site, entry, used_by, &pages);
+        let (upstream, picture) = (upstream::url(entry, &pages), Picture::new(entry, used_by, &pages));
+        let page = PackagePage { site, entry, upstream, picture }.to_string();
         folder.put(&format!("{}/index.html", entry.name), page.as_bytes())?;
     }
-    folder.put("index.html", front::page(site, entries).as_bytes())?;
+    folder.put("index.html", FrontPage { site, entries }.to_string().as_bytes())?;
     Ok(())
 }
 
 /// Writes the page with the files of one image.
 pub fn files(folder: &Folder, site: &Site, name: &Name, files: &[File]) -> Result<(), Error> {
-    folder.put(&format!("{name}/files.html"), package::files(site, name, files).as_bytes()).map(drop)
+    folder
+        .put(&format!("{name}/files.html"), FilesPage { site, name, files }.to_string().as_bytes())
+        .map(drop)
 }

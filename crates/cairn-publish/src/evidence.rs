@@ -49,7 +49,7 @@ impl Update {
         let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
         let client = Judge::open(&Evidence::Bundle(new.clone()), Some(judge.trust.known), seen, judge.now)
             .map_err(|error| Failure::from(&error))?;
-        let mirrors: Vec<String> = (!place.is_empty()).then(|| place.to_owned()).into_iter().collect();
+        let mirrors = if place.is_empty() { Vec::new() } else { vec![place.to_owned()] };
         let podman_policy = export::podman_policy(&Gate::published(client), &mirrors).unwrap_or_else(|why| {
             report.note(&format!("no policy.json for podman: {}", why.line()));
             None

@@ -61,6 +61,11 @@ impl Folder {
         Ok(true)
     }
 
+    /// The same for a JSON document that is not named by its hash.
+    pub(crate) fn put_json(&self, path: &str, document: &serde_json::Value) -> Result<bool, Error> {
+        self.put(path, Value::of(document).compact().as_bytes())
+    }
+
     /// Replaces a file. Its content is on the disk before it has its name.
     pub(crate) fn write(
         &self,
@@ -132,7 +137,10 @@ impl Folder {
                 let entry = entry.map_err(Error::Read)?;
                 let name = entry.file_name().to_string_lossy().into_owned();
                 if entry.file_type().map_err(Error::Read)?.is_dir() {
-                    open.extend((!name.starts_with('.')).then(|| format!("{dir}{name}/")));
+                    // A hidden directory, such as .git, is not ours.
+                    if !name.starts_with('.') {
+                        open.push(format!("{dir}{name}/"));
+                    }
                 } else if is_temporary(&dir, &name) {
                     fs::remove_file(entry.path()).map_err(at(&entry.path()))?;
                 } else {
@@ -201,4 +209,22 @@ fn is_same(one: &Path, other: &Path) -> io::Result<bool> {
 
 fn at(path: &Path) -> impl FnOnce(io::Error) -> Error + '_ {
     move |source| Error::Write { path: path.to_owned(), source }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_cairns_own_leftovers_are_swept_away() {
+        for (dir, name, is_swept) in [
+            ("blobs/sha256/", ".ab.12", true),
+            ("", ".index.html.12", true),
+            ("", ".htaccess.1", false),
+            ("v2/", ".index.json.swp", false),
+            ("v2/", "tag.12", false),
+        ] {
+            assert_eq!(is_temporary(dir, name), is_swept, "{dir}{name}");
+        }
+    }
 }

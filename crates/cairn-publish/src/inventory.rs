@@ -3,9 +3,9 @@
 
 use crate::folder::Folder;
 use cairn_core::digest::Digest;
+use cairn_core::index::{Index, TaggedImage};
 use cairn_core::json::Value;
 use cairn_core::layout;
-use cairn_core::layout::tagged;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,6 +30,11 @@ impl Holdings {
         self.tags.get("latest")?.values().next().copied()
     }
 
+    /// Whether one of its tags has several platforms.
+    pub fn has_index(&self) -> bool {
+        self.tags.values().any(|images| images.len() > 1)
+    }
+
     pub fn tags_of(&self, image: Digest) -> Vec<String> {
         self.tags
             .iter()
@@ -44,14 +49,12 @@ pub type Inventory = BTreeMap<Name, Holdings>;
 /// `files` are all files of the folder. Of several paths, the tags of the one with `prefix` count.
 pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventory {
     let mut inventory = Inventory::new();
-    let index = folder.json("index.json").unwrap_or(Value::Null);
+    let index = Index::parse(&fs::read(folder.path("index.json")).unwrap_or_default()).unwrap_or_default();
     let mut platforms = BTreeMap::new();
-    for (name, tag, platform, image) in
-        index.get("manifests").and_then(Value::as_array).unwrap_or_default().iter().filter_map(tagged)
-    {
+    for TaggedImage { name, tag, platform, image } in index.tagged() {
         let holdings = inventory.entry(name).or_default();
         holdings.images.insert(image);
-        holdings.set(tag, platform, image);
+        holdings.set(layout::tag(&tag), platform, image);
         platforms.insert(image, platform);
     }
     let mut tags = Vec::new();
@@ -67,22 +70,13 @@ pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventor
             holdings.paths.insert(path.to_owned());
             if layout::tag(reference) == reference {
                 let single = || {
-                    vec![(
-                        platforms
-                            .get(&image)
-                            .copied()
-                            .or_else(|| platform_of(folder, &bytes))
-                            .unwrap_or_default(),
-                        image,
-                    )]
+                    let platform = platforms.get(&image).copied().or_else(|| platform_of(folder, &bytes));
+                    vec![(platform.unwrap_or_default(), image)]
                 };
-                for entry in layout::index_entries(&bytes).unwrap_or_else(single) {
+                for entry in Index::parse(&bytes).and_then(|index| index.images()).unwrap_or_else(single) {
                     tags.push((path == format!("{prefix}{name}"), name.clone(), reference, entry));
                 }
-            } else if reference == image.to_string()
-                && Value::parse(&bytes)
-                    .is_ok_and(|manifest| manifest.get("subject").or(manifest.get("manifests")).is_none())
-            {
+            } else if reference == image.to_string() && is_image(&bytes) {
                 holdings.images.insert(image);
             }
         }
@@ -96,6 +90,12 @@ pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventor
         }
     }
     inventory
+}
+
+/// Beside images, `manifests/` holds indexes, and documents about a subject.
+fn is_image(document: &[u8]) -> bool {
+    Value::parse(document)
+        .is_ok_and(|value| value.get("subject").is_none() && matches!(Index::of(&value), Ok(None)))
 }
 
 fn platform_of(folder: &Folder, manifest: &[u8]) -> Option<Platform> {

@@ -12,9 +12,12 @@ use cairn_core::json::Value;
 use cairn_core::text::redact;
 use cairn_core::tree::{self, Name, Package};
 use cairn_trust::verdict::Verdict;
+use serde_json::json;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-#[derive(Default)]
+#[derive(Default, serde::Deserialize)]
+#[serde(default)]
 pub struct Metadata {
     /// `None` for an older version that an earlier cairn published.
     pub definition: Option<Digest>,
@@ -23,8 +26,8 @@ pub struct Metadata {
     about: String,
     needs: Vec<Name>,
     opaque: Vec<String>,
-    sources: Vec<(Digest, String)>,
-    files: i64,
+    sources: BTreeMap<Digest, String>,
+    files: u64,
     sboms: Vec<String>,
 }
 
@@ -43,24 +46,13 @@ impl Metadata {
         let files = [path(name, image), format!("{name}/image.json")];
         let is_about_it = |kept: &Value| kept.get("image") == Some(&Value::from(image.to_string()));
         let kept = files.iter().filter_map(|file| folder.json(file)).find(is_about_it)?;
-        let text = |key: &str| kept.get(key).and_then(Value::as_str).unwrap_or_default().to_owned();
-        let texts = |key: &str| -> Vec<String> {
-            let list = kept.get(key).and_then(Value::as_array).unwrap_or_default();
-            list.iter().filter_map(Value::as_str).map(redact).collect()
-        };
-        let sources = kept.get("sources").and_then(Value::as_object).unwrap_or_default().iter();
-        Some(Metadata {
-            definition: text("definition").parse().ok(),
-            engine: text("engine"),
-            about: text("about"),
-            needs: texts("needs").iter().filter_map(|need| need.parse().ok()).collect(),
-            opaque: texts("opaque"),
-            sources: sources
-                .filter_map(|(hash, url)| Some((hash.parse().ok()?, url.as_str()?.to_owned())))
-                .collect(),
-            files: kept.get("files")?.as_number()?,
-            sboms: texts("sboms"),
-        })
+        // Without this member, the layers must be read again.
+        kept.get("files")?;
+        let mut metadata: Metadata = kept.to().ok()?;
+        for text in metadata.opaque.iter_mut().chain(&mut metadata.sboms) {
+            *text = redact(text);
+        }
+        Some(metadata)
     }
 
     /// Takes in what the tree says of the image.
@@ -75,27 +67,26 @@ impl Metadata {
 
     /// Takes in what its layers hold.
     pub fn set_contents(&mut self, contents: &Contents) {
-        self.files = i64::try_from(contents.files.len()).unwrap_or_default();
+        self.files = contents.files.len() as u64;
         self.sboms = contents.sboms.iter().map(|text| redact(&String::from_utf8_lossy(text))).collect();
     }
 
     pub fn json(&self, name: &Name, stored: &Stored, verdict: &Verdict) -> String {
-        let sources = self.sources.iter().map(|(hash, url)| (hash.to_string(), Value::from(url.as_str())));
-        Value::object([
-            ("name", Value::from(name.as_str())),
-            ("version", label(stored, "version").into()),
-            ("image", stored.image.manifest.to_string().into()),
-            ("definition", self.definition.map_or(Value::Null, |digest| digest.to_string().into())),
-            ("verdict", verdict.status().name().into()),
-            ("engine", self.engine.as_str().into()),
-            ("about", self.about.as_str().into()),
-            ("needs", Value::strings(self.needs.iter().map(Name::as_str))),
-            ("opaque", Value::strings(&self.opaque)),
-            ("sources", Value::object(sources)),
-            ("files", self.files.into()),
-            ("sboms", Value::strings(&self.sboms)),
-        ])
-        .compact()
+        let document = json!({
+            "name": name,
+            "version": label(stored, "version"),
+            "image": stored.image.manifest,
+            "definition": self.definition,
+            "verdict": verdict.status().name(),
+            "engine": self.engine,
+            "about": self.about,
+            "needs": self.needs,
+            "opaque": self.opaque,
+            "sources": self.sources,
+            "files": self.files,
+            "sboms": self.sboms,
+        });
+        Value::of(&document).compact()
     }
 
     /// The documents that whoever has the image can ask for.
@@ -120,7 +111,7 @@ impl Metadata {
 
     /// What its page says.
     pub fn entry(&self, folder: &Folder, name: &Name, stored: &Stored, verdict: Rc<Verdict>) -> Entry {
-        let source = |(hash, url): &(Digest, String)| Source {
+        let source = |(hash, url): (&Digest, &String)| Source {
             place: url.clone(),
             hash: *hash,
             here: folder.path(&source_path(hash)).exists(),
@@ -139,7 +130,7 @@ impl Metadata {
             opaque: self.opaque.clone(),
             fixes: self.components().into_iter().flat_map(|component| component.patches).collect(),
             sources: self.sources.iter().map(source).collect(),
-            files: self.files.unsigned_abs(),
+            files: self.files,
             sboms: self
                 .sboms
                 .iter()

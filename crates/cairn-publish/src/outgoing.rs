@@ -52,16 +52,15 @@ fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
     let name = &record.name;
     match gate.recorded().get(name) {
         None => Err(Failure::new(Kind::Untrusted, format!("{name} has no line in digests/"))
-            .hint(format!("cairn build --update {name}"))),
+            .suggest(format!("build --update {name}"))),
         Some(recorded) if *recorded != record.image => {
             Err(Failure::new(Kind::Differs, format!("{name} differs from digests/"))
                 .cause(format!("expected {recorded}, got {}", record.image))
-                .hint(format!("cairn reproduce {name}")))
+                .suggest(format!("reproduce {name}")))
         }
         Some(_) => {
-            let permit = gate
-                .permit(name, Accept::Unsigned)
-                .map_err(|why| why.hint(format!("cairn verify {name}")))?;
+            let permit =
+                gate.permit(name, Accept::Unsigned).map_err(|why| why.suggest(format!("verify {name}")))?;
             Ok(Outgoing { permit, record: record.clone() })
         }
     }
@@ -78,6 +77,6 @@ impl Selection<'_> {
         }
         let missing: Vec<&str> = self.missing.iter().map(Name::as_str).collect();
         Err(Failure::failed(format!("not built here: {}", missing.join(", ")))
-            .hint(format!("cairn build {}", missing.join(" "))))
+            .suggest(format!("build {}", missing.join(" "))))
     }
 }

@@ -1,18 +1,8 @@
 //! One tag for several platforms: the index that a registry gets instead of a single image.
 
-use cairn_core::digest::Digest;
-use cairn_core::image::{INDEX_TYPE, MANIFEST_TYPE};
+use cairn_core::image::MANIFEST_TYPE;
+use cairn_core::index::{Descriptor, Index};
 use cairn_core::json::Value;
-
-/// An entry of an index: an image and the platform that it is for.
-pub fn entry(media_type: &str, digest: Digest, size: usize, platform: Value) -> Value {
-    Value::object([
-        ("mediaType", media_type.into()),
-        ("digest", digest.to_string().into()),
-        ("size", Value::Number(i64::try_from(size).expect("documents are short"))),
-        ("platform", platform),
-    ])
-}
 
 /// `linux`, `amd64`, as an entry has it.
 pub fn platform(os: &str, architecture: &str) -> Value {
@@ -21,16 +11,17 @@ pub fn platform(os: &str, architecture: &str) -> Value {
 
 /// What a tag holds beside images for `ours`. `document` is what the registry has, `config` that of its
 /// image, if it is one. `None`: it cannot be told which platform that is for.
-pub fn others(document: &[u8], config: Option<&Value>, ours: &Value) -> Option<Vec<Value>> {
+pub fn others(document: &[u8], config: Option<&Value>, ours: &Value) -> Option<Vec<Descriptor>> {
     let value = Value::parse(document).ok()?;
     let same = |platform: &Value| ["os", "architecture"].iter().all(|key| platform.get(key) == ours.get(key));
-    if let Some(entries) = value.get("manifests").and_then(Value::as_array) {
-        let (replaced, mut kept): (Vec<Value>, Vec<Value>) =
-            entries.iter().cloned().partition(|entry| entry.get("platform").is_some_and(same));
+    if let Some(index) = Index::of(&value).ok()? {
+        let (replaced, mut kept): (Vec<_>, Vec<_>) =
+            index.manifests.into_iter().partition(|entry| entry.get("platform").is_some_and(same));
         // An attestation by buildx goes with its image.
         kept.retain(|entry| {
-            let subject = entry.get("annotations").and_then(|all| all.get("vnd.docker.reference.digest"));
-            subject.is_none() || !replaced.iter().any(|image| image.get("digest") == subject)
+            let subject = entry.annotation("vnd.docker.reference.digest");
+            subject.is_none()
+                || !replaced.iter().any(|image| image.get("digest").and_then(Value::as_str) == subject)
         });
         return Some(kept);
     }
@@ -40,17 +31,13 @@ pub fn others(document: &[u8], config: Option<&Value>, ours: &Value) -> Option<V
         return Some(Vec::new());
     }
     let media_type = value.get("mediaType").and_then(Value::as_str).unwrap_or(MANIFEST_TYPE);
-    Some(vec![entry(media_type, Digest::of(document), document.len(), theirs)])
+    Some(vec![Descriptor::of(media_type, document).with("platform", theirs)])
 }
 
 /// The index of these images, whoever of them was pushed last.
-pub fn index(mut entries: Vec<Value>) -> Value {
-    entries.sort_by_key(|entry| entry.get("platform").map(Value::compact));
-    Value::object([
-        ("schemaVersion", 2.into()),
-        ("mediaType", INDEX_TYPE.into()),
-        ("manifests", Value::Array(entries)),
-    ])
+pub fn index(mut manifests: Vec<Descriptor>) -> Value {
+    manifests.sort_by_key(|entry| entry.get("platform").map(Value::compact));
+    Index { manifests }.into_json()
 }
 
 #[cfg(test)]
@@ -75,10 +62,10 @@ mod tests {
         };
         let theirs = |architecture| platform("linux", architecture);
         let kept = others(b"{}", Some(&theirs("arm64")), &ours);
-        assert_eq!(kept, [entry(MANIFEST_TYPE, Digest::of(b"{}"), 2, theirs("arm64"))]);
+        assert_eq!(kept, [Descriptor::of(MANIFEST_TYPE, b"{}").with("platform", theirs("arm64"))]);
         assert!(others(b"{}", Some(&theirs("amd64")), &ours).is_empty(), "a new one takes its place");
 
-        let mine = entry(MANIFEST_TYPE, Digest::of(b"x"), 1, ours.clone());
+        let mine = Descriptor::of(MANIFEST_TYPE, b"x").with("platform", ours.clone());
         let both = index([vec![mine], kept.clone()].concat()).compact();
         assert_eq!(others(both.as_bytes(), None, &ours), kept);
         assert_eq!(others(both.as_bytes(), None, &theirs("riscv64")).len(), 2);

@@ -15,13 +15,14 @@ use crate::repository::Repository;
 use crate::{contents, referrer, registry};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, doing};
-use cairn_core::json::Value;
+use cairn_core::index::Descriptor;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
 use cairn_trust::collect;
 use cairn_trust::gate::Gate;
+use cairn_trust::verdict::Status;
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -52,6 +53,9 @@ pub struct Summary {
     pub repository: String,
     /// Whether `latest` is the trusted image of every package that has one.
     pub is_complete: bool,
+    /// Whether some tag has several platforms, and whether none had before this run.
+    pub has_indexes: bool,
+    pub has_first_index: bool,
     pub images: usize,
     /// Their compressed bytes.
     pub packed: u64,
@@ -111,7 +115,7 @@ struct Run<'a> {
     /// Of the package that is being written.
     versions: Vec<Version>,
     blobs: Blobs<'a>,
-    index: Vec<Value>,
+    index: Vec<Descriptor>,
     entries: Vec<Entry>,
     scanned: Vec<Scanned>,
     summary: Summary,
@@ -122,6 +126,7 @@ impl Run<'_> {
         let (folder, request) = (self.folder, self.request);
         let prefix = state.repository.as_ref().map(Repository::prefix).unwrap_or_default();
         let mut inventory = inventory::read(folder, &folder.sweep()?, &prefix);
+        let had_indexes = inventory.values().any(Holdings::has_index);
         state.write(folder)?;
         // Votes are taken back first, so that no later failure leaves them in place.
         for (name, holdings) in &inventory {
@@ -139,6 +144,8 @@ impl Run<'_> {
                 .into_iter()
                 .for_each(|tag| holdings.set(tag, request.gate.platform(), one.permit.image()));
         }
+        self.summary.has_indexes = inventory.values().any(Holdings::has_index);
+        self.summary.has_first_index = self.summary.has_indexes && !had_indexes;
         let total = inventory.len();
         for (done, (name, holdings)) in inventory.iter_mut().enumerate() {
             let new = outgoing.get(name).copied();
@@ -169,11 +176,12 @@ impl Run<'_> {
     fn votes(&self, name: &Name, holdings: &Holdings, image: &Digest) -> Result<(), Error> {
         let gate = self.request.gate;
         let verdict = gate.verdict_anywhere(name, *image);
-        // Between two snapshots nothing is trusted. That alone must not lock clients out.
-        if gate.judge().is_ok_and(|judge| judge.snapshot().is_err()) && !verdict.status().is_rejected() {
-            return Ok(());
-        }
-        let keeps = verdict.status().keeps_votes();
+        let lacks_snapshot = gate.judge().is_ok_and(|judge| judge.snapshot().is_err());
+        let keeps = match VoteAction::choose(verdict.status(), lacks_snapshot) {
+            VoteAction::Leave => return Ok(()),
+            VoteAction::Publish => true,
+            VoteAction::Remove => false,
+        };
         let votes: &[Vec<u8>] = if keeps { &verdict.votes } else { &[] };
         for path in &holdings.paths {
             if registry::votes(self.folder, path, image, votes)? && !keeps && self.site.root.is_some() {
@@ -299,9 +307,53 @@ impl Run<'_> {
             metadata.describe(package, subject.definition, opaque);
             self.folder.put(&metadata::recipe_path(name, &image), redact(&package.recipe.text).as_bytes())?;
         }
-        if let Some(new) = new.filter(|_| metadata.engine.is_empty()) {
+        if let Some(new) = new
+            && metadata.engine.is_empty()
+        {
             metadata.engine.clone_from(&new.record.engine);
         }
         Ok(metadata)
+    }
+}
+
+/// What happens to the published votes for an image.
+#[derive(Debug, PartialEq, Eq)]
+enum VoteAction {
+    Publish,
+    Remove,
+    Leave,
+}
+
+impl VoteAction {
+    fn choose(status: Status, lacks_snapshot: bool) -> VoteAction {
+        if status.is_rejected() {
+            VoteAction::Remove
+        } else if lacks_snapshot {
+            // Between two snapshots nothing is trusted. That alone must not lock clients out.
+            VoteAction::Leave
+        } else if status.keeps_votes() {
+            VoteAction::Publish
+        } else {
+            VoteAction::Remove
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_missing_snapshot_neither_locks_clients_out_nor_delays_a_withdrawal() {
+        for (status, lacks_snapshot, action) in [
+            (Status::Trusted, false, VoteAction::Publish),
+            (Status::Replaced, false, VoteAction::Publish),
+            (Status::Unvouched, false, VoteAction::Remove),
+            (Status::Refused, true, VoteAction::Leave),
+            (Status::Withdrawn, true, VoteAction::Remove),
+            (Status::Disputed, true, VoteAction::Remove),
+        ] {
+            assert_eq!(VoteAction::choose(status, lacks_snapshot), action, "{status:?}");
+        }
     }
 }

@@ -3,16 +3,18 @@
 
 use crate::outgoing::Outgoing;
 use crate::repository::Repository;
-use crate::{evidence, platforms, registry};
+use crate::{evidence, platforms};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::image::{INDEX_TYPE, MANIFEST_TYPE, MAX_DOCUMENT};
+use cairn_core::image::{MANIFEST_TYPE, MAX_DOCUMENT};
+use cairn_core::index::{Descriptor, INDEX_TYPE, REFERENCE};
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::store::{Store, TempDir};
+use cairn_fetch::program;
+use cairn_fetch::skopeo::{self, Skopeo};
 use cairn_trust::bundle::Bundle;
 use std::path::Path;
-use std::process::Command;
 use std::{fs, io};
 
 /// How skopeo says that a tag or a repository does not exist.
@@ -36,29 +38,27 @@ impl Repository {
             return self.take(&[], tmp.path(), &from, &to);
         }
         let manifest = store.read_blob_small(&image, MAX_DOCUMENT as u64).map_err(doing("read an image"))?;
-        entries.push(platforms::entry(MANIFEST_TYPE, image, manifest.len(), platform));
+        entries.push(Descriptor::of(MANIFEST_TYPE, &manifest).with("platform", platform));
         self.list(store, entries, &to)
     }
 
     /// What the registry has under this tag for other platforms: entries of an index.
-    fn others(&self, to: &str, ours: &Value) -> Result<Vec<Value>> {
-        let at = format!("docker://{to}");
-        let inspect = |options: &[&str]| self.skopeo(Path::new("."), "--tls-verify=false", options, &[&at]);
-        let document = match inspect(&["inspect", "--raw"])? {
+    fn others(&self, to: &str, ours: &Value) -> Result<Vec<Descriptor>> {
+        let document = match self.skopeo().manifest(to) {
             Ok(document) => document,
-            Err(said) if is_absent(&said) => return Ok(Vec::new()),
-            Err(said) => return Err(self.refused(to, &said)),
+            Err(error) if is_absent(&skopeo::reason(&error)) => return Ok(Vec::new()),
+            Err(error) => return Err(self.failed(to, error)),
         };
         if let Some(entries) = platforms::others(&document, None, ours) {
             return Ok(entries);
         }
-        let config = inspect(&["inspect", "--config", "--raw"])?.map_err(|said| self.refused(to, &said))?;
+        let config = self.skopeo().config(to).map_err(|error| self.failed(to, error))?;
         platforms::others(&document, Value::parse(&config).ok().as_ref(), ours)
             .ok_or_else(|| self.refused(to, "the tag holds something whose platform cannot be read"))
     }
 
     /// Makes `to` an index of images that the registry has.
-    fn list(&self, store: &Store, entries: Vec<Value>, to: &str) -> Result<()> {
+    fn list(&self, store: &Store, entries: Vec<Descriptor>, to: &str) -> Result<()> {
         let document = platforms::index(entries).compact();
         let layout =
             small_layout(store, INDEX_TYPE, document.as_bytes(), &[]).map_err(doing(format!("push {to}")))?;
@@ -67,8 +67,7 @@ impl Repository {
 
     /// Whether an earlier push left evidence in the registry.
     pub fn has_evidence(&self) -> bool {
-        let at = format!("docker://{}/{EVIDENCE}", self.place);
-        matches!(self.skopeo(Path::new("."), "--tls-verify=false", &["inspect", "--raw"], &[&at]), Ok(Ok(_)))
+        self.skopeo().manifest(&format!("{}/{EVIDENCE}", self.place)).is_ok()
     }
 
     /// Pushes the roots, signatures and snapshots as one artifact, by which cairn checks the images there.
@@ -78,13 +77,10 @@ impl Repository {
         let manifest = Value::object([
             ("schemaVersion", Value::from(2)),
             ("mediaType", MANIFEST_TYPE.into()),
-            ("config", Value::object(descriptor("application/vnd.cairn.evidence.config.v1+json", config))),
+            ("config", Descriptor::of("application/vnd.cairn.evidence.config.v1+json", config).into()),
             (
                 "layers",
-                Value::Array(vec![Value::object(descriptor(
-                    "application/vnd.cairn.evidence.v1+gzip",
-                    &layer,
-                ))]),
+                Value::Array(vec![Descriptor::of("application/vnd.cairn.evidence.v1+gzip", &layer).into()]),
             ),
         ]);
         let layout = small_layout(store, MANIFEST_TYPE, manifest.compact().as_bytes(), &[config, &layer])
@@ -94,14 +90,17 @@ impl Repository {
 
     /// Copies what is called `name` in the layout at `from`.
     fn take(&self, options: &[&str], from: &Path, name: &str, to: &str) -> Result<()> {
-        let copy = [&["copy", "--quiet", "--preserve-digests"], options].concat();
-        let places = [format!("oci:.:{name}"), format!("docker://{to}")];
-        let ended = self.skopeo(from, "--dest-tls-verify=false", &copy, &[&places[0], &places[1]])?;
-        ended.map(drop).map_err(|said| self.refused(to, &said))
+        self.skopeo().push(options, from, name, to).map_err(|error| self.failed(to, error))
     }
 
-    fn refused(&self, to: &str, said: &str) -> Failure {
-        let why = said.lines().last().unwrap_or("it gave no reason");
+    fn failed(&self, to: &str, error: program::Error) -> Failure {
+        match error {
+            program::Error::Start { .. } => error.into(),
+            program::Error::Exit { .. } => self.refused(to, &skopeo::reason(&error)),
+        }
+    }
+
+    fn refused(&self, to: &str, why: &str) -> Failure {
         let failure = Failure::failed(format!("cannot push {to}")).cause(why);
         let host = self.place.split('/').next().unwrap_or_default();
         let refused = ["unauthorized", "denied", "authentication"].iter().any(|word| why.contains(word));
@@ -110,42 +109,15 @@ impl Repository {
             (true, _) => failure
                 .hint(format!("skopeo login {host}"))
                 .hint("if the registry allows only ACCOUNT/NAME, as Docker Hub does: cairn push --flat"),
-            (_, true) => failure.hint(format!("cairn push http://{}", self.place)),
+            (_, true) => failure.suggest(format!("push http://{}", self.place)),
             _ => failure,
         }
     }
 
-    /// What skopeo prints in the folder `at`, or why it failed. `plain` is its option for a registry without HTTPS.
-    fn skopeo(
-        &self,
-        at: &Path,
-        plain: &str,
-        command: &[&str],
-        places: &[&str],
-    ) -> Result<std::result::Result<Vec<u8>, String>> {
-        let mut skopeo = Command::new("skopeo");
-        // What is trusted here is this store's to say, not the policy for what skopeo pulls.
-        skopeo.current_dir(at).arg("--insecure-policy").args(command);
-        if !self.https {
-            skopeo.arg(plain);
-        }
-        let ended = match skopeo.args(places).output() {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                return Err(Failure::failed("skopeo is not installed").hint("apt-get install skopeo"));
-            }
-            ended => ended.map_err(doing("run skopeo"))?,
-        };
-        let failed = || String::from_utf8_lossy(&ended.stderr).into_owned();
-        Ok(if ended.status.success() { Ok(ended.stdout) } else { Err(failed()) })
+    /// The client for this registry.
+    fn skopeo(&self) -> Skopeo {
+        Skopeo { https: self.https }
     }
-}
-
-fn descriptor(media_type: &str, bytes: &[u8]) -> Vec<(&'static str, Value)> {
-    vec![
-        ("mediaType", media_type.into()),
-        ("digest", Digest::of(bytes).to_string().into()),
-        ("size", registry::length(bytes.len()).into()),
-    ]
 }
 
 /// An OCI layout with these blobs, and `document` as `latest`.
@@ -156,14 +128,30 @@ fn small_layout(store: &Store, media_type: &str, document: &[u8], blobs: &[&[u8]
     for blob in blobs.iter().chain([&document]) {
         fs::write(directory.join(Digest::of(blob).hex()), blob)?;
     }
-    let mut entry = descriptor(media_type, document);
-    entry.push(("annotations", Value::object([("org.opencontainers.image.ref.name", "latest".into())])));
-    fs::write(layout.path().join("index.json"), platforms::index(vec![Value::object(entry)]).compact())?;
+    let entry = Descriptor::of(media_type, document).with_annotations(&[(REFERENCE, "latest")]);
+    fs::write(layout.path().join("index.json"), platforms::index(vec![entry]).compact())?;
     fs::write(layout.path().join("oci-layout"), r#"{"imageLayoutVersion":"1.0.0"}"#)?;
     Ok(layout)
 }
 
 fn is_absent(said: &str) -> bool {
-    let error = said.lines().last().unwrap_or_default().to_lowercase();
+    let error = said.to_lowercase();
     error.contains("reading manifest") && ABSENT.iter().any(|words| error.contains(words))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_outage_is_not_taken_for_an_empty_tag_whose_other_platforms_may_be_dropped() {
+        for (said, absent) in [
+            ("reading manifest 1 in a: manifest unknown", true),
+            ("reading manifest 1 in a: StatusCode: 404", true),
+            ("reading manifest 1 in a: StatusCode: 503", false),
+            ("pinging a: host not found", false),
+        ] {
+            assert_eq!(is_absent(said), absent, "{said}");
+        }
+    }
 }

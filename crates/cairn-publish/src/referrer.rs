@@ -2,10 +2,11 @@
 
 use cairn_core::digest::Digest;
 use cairn_core::image::MANIFEST_TYPE;
+use cairn_core::index::Descriptor;
 use cairn_core::json::Value;
 
 use crate::folder::{Error, Folder, blob_path};
-use crate::registry::{self, length};
+use crate::registry;
 
 /// The config of an artifact that has none.
 const EMPTY: &[u8] = b"{}";
@@ -32,26 +33,19 @@ pub(crate) fn publish(
         folder.put(&blob_path(&digest), bytes)?;
         folder.link(&blob_path(&digest), &format!("v2/{repository}/blobs/{digest}")).map(|()| digest)
     };
-    let described = |media_type: &str, digest: &Digest, size: usize| {
-        vec![
-            ("mediaType", Value::from(media_type)),
-            ("digest", digest.to_string().into()),
-            ("size", length(size).into()),
-        ]
-    };
     let mut list = Vec::new();
     for Referrer { media_type, title, content } in referrers {
-        let mut layer = described(media_type, &put(content)?, content.len());
-        let title = Value::object([("org.opencontainers.image.title", title.as_str().into())]);
-        layer.push(("annotations", title));
-        let config = described("application/vnd.oci.empty.v1+json", &put(EMPTY)?, EMPTY.len());
+        put(content)?;
+        put(EMPTY)?;
+        let layer = Descriptor::of(media_type, content)
+            .with_annotations(&[("org.opencontainers.image.title", title)]);
         let manifest = Value::object([
             ("schemaVersion", Value::from(2)),
             ("mediaType", MANIFEST_TYPE.into()),
             ("artifactType", (*media_type).into()),
-            ("config", Value::object(config)),
-            ("layers", Value::Array(vec![Value::object(layer)])),
-            ("subject", Value::object(described(MANIFEST_TYPE, subject.0, subject.1))),
+            ("config", Descriptor::of("application/vnd.oci.empty.v1+json", EMPTY).into()),
+            ("layers", Value::Array(vec![layer.into()])),
+            ("subject", Descriptor::new(MANIFEST_TYPE, *subject.0, subject.1 as u64).into()),
         ])
         .compact();
         let digest = put(manifest.as_bytes())?;
@@ -59,9 +53,7 @@ pub(crate) fn publish(
         registry::manifest(folder, repository, &digest.to_string(), manifest.as_bytes())?;
         // Clients ask for the referrers of each referrer, and take a 404 for a missing API.
         registry::index(folder, &format!("v2/{repository}/referrers/{digest}"), Vec::new())?;
-        let mut entry = described(MANIFEST_TYPE, &digest, manifest.len());
-        entry.push(("artifactType", (*media_type).into()));
-        list.push(Value::object(entry));
+        list.push(Descriptor::of(MANIFEST_TYPE, manifest.as_bytes()).with("artifactType", *media_type));
     }
     folder.sync()?;
     registry::index(folder, &format!("v2/{repository}/referrers/{}", subject.0), list)

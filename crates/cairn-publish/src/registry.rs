@@ -3,11 +3,11 @@
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::digest::Digest;
-use cairn_core::image::Image;
-use cairn_core::image::{CREATED, INDEX_TYPE, MANIFEST_TYPE};
+use cairn_core::image::{CREATED, MANIFEST_TYPE};
+use cairn_core::index::{Descriptor, INDEX_TYPE, Index, PLATFORM_REFERENCE, REFERENCE};
 use cairn_core::json::Value;
-use cairn_core::layout::{PLATFORM_REFERENCE, REFERENCE};
 use cairn_core::tree::Name;
+use serde_json::json;
 use std::collections::BTreeSet;
 
 use crate::blobs::Stored;
@@ -38,7 +38,7 @@ pub fn tag(
     paths: &BTreeSet<String>,
     tag: &str,
     images: &[&Stored],
-) -> Result<Vec<Value>, Error> {
+) -> Result<Vec<Descriptor>, Error> {
     let reference = format!("{name}:{tag}");
     let link = |path, target: Digest| {
         folder.symlink(&format!("../manifests/{target}"), &format!("v2/{path}/links/{tag}"))
@@ -50,15 +50,8 @@ pub fn tag(
         }
         return Ok(vec![index_entry(REFERENCE, &reference, stored)]);
     }
-    let entry = |stored: &&Stored| {
-        let Image { manifest, config, .. } = &stored.image;
-        platforms::entry(
-            MANIFEST_TYPE,
-            *manifest,
-            stored.manifest.len(),
-            platforms::platform(&config.os, &config.architecture),
-        )
-    };
+    let entry =
+        |stored: &&Stored| Descriptor::of(MANIFEST_TYPE, &stored.manifest).with("platform", platform(stored));
     let index = platforms::index(images.iter().map(entry).collect()).compact().into_bytes();
     let digest = Digest::of(&index);
     folder.put(&blob_path(&digest), &index)?;
@@ -70,12 +63,7 @@ pub fn tag(
         // Only an image has that ending.
         folder.remove(&format!("v2/{path}/manifests/{tag}.manifest"))?;
     }
-    let whole = Value::object([
-        ("mediaType", Value::from(INDEX_TYPE)),
-        ("digest", digest.to_string().into()),
-        ("size", length(index.len()).into()),
-        ("annotations", Value::object([(REFERENCE, reference.as_str().into())])),
-    ]);
+    let whole = Descriptor::of(INDEX_TYPE, &index).with_annotations(&[(REFERENCE, &reference)]);
     Ok(images
         .iter()
         .map(|stored| index_entry(PLATFORM_REFERENCE, &reference, stored))
@@ -84,58 +72,43 @@ pub fn tag(
 }
 
 pub fn tag_list(folder: &Folder, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
-    let list = Value::object([("name", Value::from(path)), ("tags", Value::strings(tags))]);
-    folder.put(&format!("v2/{path}/tags/list"), list.compact().as_bytes()).map(drop)
+    folder
+        .put_json(&format!("v2/{path}/tags/list"), &json!({"name": path, "tags": Vec::from_iter(tags)}))
+        .map(drop)
 }
 
 /// Replaces the votes for an image; gives whether that changed anything.
 pub fn votes(folder: &Folder, path: &str, image: &Digest, votes: &[Vec<u8>]) -> Result<bool, Error> {
-    folder.put(&format!("extensions/v2/{path}/signatures/{image}"), signatures(image, votes).as_bytes())
+    folder.put_json(&format!("extensions/v2/{path}/signatures/{image}"), &signatures(image, votes))
 }
 
 /// The answer to "who signed this?": each vote is a binary OpenPGP message.
-fn signatures(manifest: &Digest, votes: &[Vec<u8>]) -> String {
+fn signatures(manifest: &Digest, votes: &[Vec<u8>]) -> serde_json::Value {
     let entries = votes.iter().enumerate().map(|(index, vote)| {
-        Value::object([
-            ("schemaVersion", Value::from(2)),
-            ("name", format!("{manifest}@{:032x}", index + 1).into()),
-            ("type", "atomic".into()),
-            ("content", BASE64_STANDARD.encode(vote).into()),
-        ])
+        let name = format!("{manifest}@{:032x}", index + 1);
+        json!({"schemaVersion": 2, "name": name, "type": "atomic", "content": BASE64_STANDARD.encode(vote)})
     });
-    Value::object([("signatures", Value::Array(entries.collect()))]).compact()
+    json!({"signatures": Vec::from_iter(entries)})
 }
 
-pub(crate) fn length(bytes: usize) -> i64 {
-    i64::try_from(bytes).unwrap_or(i64::MAX)
+fn platform(stored: &Stored) -> Value {
+    platforms::platform(&stored.image.config.os, &stored.image.config.architecture)
 }
 
 /// What `index.json` says of one tag.
-fn index_entry(annotation: &str, reference: &str, stored: &Stored) -> Value {
-    let config = &stored.image.config;
-    let annotations =
-        [("org.opencontainers.image.created", Value::from(CREATED)), (annotation, reference.into())];
-    Value::object([
-        ("mediaType", Value::from(MANIFEST_TYPE)),
-        ("digest", stored.image.manifest.to_string().into()),
-        ("size", length(stored.manifest.len()).into()),
-        ("annotations", Value::object(annotations)),
-        ("platform", platforms::platform(&config.os, &config.architecture)),
-    ])
+fn index_entry(annotation: &str, reference: &str, stored: &Stored) -> Descriptor {
+    Descriptor::of(MANIFEST_TYPE, &stored.manifest)
+        .with_annotations(&[("org.opencontainers.image.created", CREATED), (annotation, reference)])
+        .with("platform", platform(stored))
 }
 
 /// Writes an OCI index.
-pub fn index(folder: &Folder, file: &str, entries: Vec<Value>) -> Result<(), Error> {
-    let index = Value::object([
-        ("schemaVersion", Value::from(2)),
-        ("mediaType", INDEX_TYPE.into()),
-        ("manifests", Value::Array(entries)),
-    ]);
-    folder.put(file, index.compact().as_bytes()).map(drop)
+pub fn index(folder: &Folder, file: &str, manifests: Vec<Descriptor>) -> Result<(), Error> {
+    folder.put(file, Index { manifests }.into_json().compact().as_bytes()).map(drop)
 }
 
 /// The files that make the folder a layout and a registry.
-pub fn top(folder: &Folder, entries: Vec<Value>) -> Result<(), Error> {
+pub fn top(folder: &Folder, entries: Vec<Descriptor>) -> Result<(), Error> {
     folder.put("oci-layout", br#"{"imageLayoutVersion":"1.0.0"}"#)?;
     folder.put("v2/index.json", b"{}")?;
     index(folder, "v2/no-referrers.json", Vec::new())?;

@@ -1,8 +1,9 @@
 //! `HOST/PATH`: where images are pulled from, or pushed to.
 
 use cairn_core::failure::{Failure, Result};
+use cairn_core::reference;
+use cairn_core::url::split_scheme;
 use cairn_trust::policy::Policy;
-use cairn_trust::reference;
 
 /// A registry, and a path in it.
 #[derive(Debug, Clone)]
@@ -18,17 +19,17 @@ impl Repository {
             return Err(Failure::usage("the name of a registry cannot have a user or a password")
                 .hint("skopeo login HOST"));
         }
-        let (scheme, place) = text.split_once("://").unwrap_or(("https", text));
+        let (scheme, place) = split_scheme(text);
         let place = place.trim_end_matches('/');
         let is_plain = |part: &str| {
             !part.trim_matches('.').is_empty()
                 && part.bytes().all(|b| b.is_ascii_alphanumeric() || b".-_:[]".contains(&b))
         };
-        if !place.split('/').all(is_plain) || !matches!(scheme, "http" | "https" | "docker") {
+        if !place.split('/').all(is_plain) || !matches!(scheme, None | Some("http" | "https" | "docker")) {
             return Err(Failure::usage(format!("{text} is not a registry"))
                 .hint("write it as registry.example.org/team"));
         }
-        Ok(Repository { place: place.to_owned(), https: scheme != "http" })
+        Ok(Repository { place: place.to_owned(), https: scheme != Some("http") })
     }
 
     /// The name that a policy signs, where publishing under it moves nothing: earlier releases put images at the

@@ -138,17 +138,17 @@ impl Agenda {
     fn snapshot(&mut self, gate: &Gate, finishers: &BTreeSet<String>) -> Result<()> {
         let judge = gate.judge()?;
         let existing = Content::of(gate, &judge.named)?.signed_as(judge);
-        if existing.is_some_and(|one| one.is_complete)
-            || gate.subjects().is_empty() && judge.recent.is_empty()
-        {
+        let has_never_had_packages = gate.subjects().is_empty() && judge.recent.is_empty();
+        if has_never_had_packages || existing.is_some_and(|one| one.is_complete) {
             return Ok(());
         }
         let signers = existing.map(|one| one.signers.clone()).unwrap_or_default();
         let need = judge.trust.policy.snapshot.threshold as usize;
         let is_ending =
             |one: &Deadline| matches!(one.what, Expiring::Snapshot(_)) && one.days_left < LAST_DAYS;
-        let anybody =
-            signers.len() + 1 < need || judge.snapshot().is_err() || self.deadlines.iter().any(is_ending);
+        let is_last_signature = signers.len() + 1 >= need;
+        let is_urgent = judge.snapshot().is_err() || self.deadlines.iter().any(is_ending);
+        let anybody = is_urgent || !is_last_signature;
         let mut people = active(&judge.trust.people, Role::Maintainer, judge.now);
         people.retain(|person| !signers.contains(person) && (anybody || finishers.contains(person)));
         let text = match existing {

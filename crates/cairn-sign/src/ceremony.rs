@@ -2,12 +2,14 @@
 
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::json::Value;
+use cairn_core::json::{self, Value};
 use cairn_trust::people::People;
 use cairn_trust::policy::{Algorithms, Policy};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
+use toml_edit::{DocumentMut, value};
 
 /// Committed with `trust/`. Verifiers ignore names that begin with a dot.
 const FILE: &str = "trust/.ceremony.json";
@@ -17,11 +19,13 @@ const EXAMPLE: &str = include_str!("../../../docs/policy.toml");
 pub const DEFAULT_PEOPLE: u32 = 3;
 pub const DEFAULT_REPOSITORY: &str = "localhost/cairn";
 
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Answers {
     /// The size of the team.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub people: Option<u32>,
     /// The name that images are published under.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub repository: Option<String>,
 }
 
@@ -31,21 +35,12 @@ impl Answers {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Answers::default()),
             bytes => bytes.map_err(doing(format!("read {FILE}")))?,
         };
-        let kept = Value::parse(&bytes)
-            .map_err(|error| doing(format!("read {FILE}"))(error).hint("delete it, and answer again"))?;
-        Ok(Answers {
-            people: kept.get("people").and_then(Value::as_number).and_then(|number| number.try_into().ok()),
-            repository: kept.get("repository").and_then(Value::as_str).map(str::to_owned),
-        })
+        json::from_slice(&bytes)
+            .map_err(|error| doing(format!("read {FILE}"))(error).hint("delete it, and answer again"))
     }
 
     pub fn write(&self, root: &Path) -> Result<()> {
-        let people = self.people.map(|people| ("people", Value::Number(people.into())));
-        let repository = self.repository.as_deref().map(|repository| ("repository", repository.into()));
-        write_whole(
-            &root.join(FILE),
-            (Value::object(people.into_iter().chain(repository)).indented() + "\n").as_bytes(),
-        )
+        write_whole(&root.join(FILE), (Value::of(self).indented() + "\n").as_bytes())
     }
 
     /// Once the first root is proposed, it and the policy hold the answers.
@@ -63,20 +58,34 @@ pub fn algorithms() -> Algorithms {
 /// Writes the example policy, with one rule that a small team can meet.
 pub fn write_policy(root: &Path, repository: &str, people: &People) -> Result<()> {
     let organisations: BTreeSet<&str> = people.iter().map(|person| person.organisation.as_str()).collect();
-    let head = EXAMPLE
-        .lines()
-        .skip_while(|line| line.starts_with('#'))
-        .take_while(|line| *line != "[groups.default]");
-    let named = format!("repository = \"{repository}\"");
-    let head: Vec<&str> =
-        head.map(|line| if line.starts_with("repository = ") { &named } else { line }).collect();
-    let text = format!(
-        "# Who must vouch for an image. docs/trust.md says what each line means.\n{}\n[groups.default]\n\
-         maintainers = 1\nreviewers = 1\nreproducers = 2\norganisations = {}\n",
-        head.join("\n"),
-        organisations.len().clamp(1, 2)
-    );
+    let text = first_policy(repository, organisations.len());
     Policy::parse(&text, people)
         .map_err(|e| Failure::usage("this would not be a valid policy").because(&e))?;
     write_whole(&root.join("trust/policy.toml"), text.as_bytes())
+}
+
+fn first_policy(repository: &str, organisations: usize) -> String {
+    let mut policy: DocumentMut = EXAMPLE.parse().expect("the example is a policy");
+    let heading = "# Who must vouch for an image. docs/trust.md says what each line means.\n";
+    policy.key_mut("version").expect("the example begins with it").leaf_decor_mut().set_prefix(heading);
+    policy["repository"] = value(repository);
+    let groups = policy["groups"].as_table_mut().expect("the example has groups");
+    groups.retain(|name, _| name == "default");
+    groups["default"]["organisations"] = value(organisations.clamp(1, 2) as i64);
+    policy.to_string()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_small_team_can_meet_its_first_policy() {
+        for (have, need) in [(1, 1), (2, 2), (5, 2)] {
+            let text = first_policy("a.example", have);
+            assert!(text.contains("line means.\nversion = 1\nrepository = \"a.example\"\n"), "{text}");
+            let rule = "[groups.default]\nmaintainers = 1\nreviewers = 1\nreproducers = 2";
+            assert!(text.ends_with(&format!("{rule}\norganisations = {need}\n")), "{text}");
+        }
+    }
 }

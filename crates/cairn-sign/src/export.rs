@@ -205,6 +205,11 @@ fn combinations(n: usize, size: usize) -> Vec<Vec<usize>> {
     all
 }
 
+/// A document for another program, which is neither hashed nor signed here.
+fn indented(document: &serde_json::Value) -> String {
+    cairn_core::json::Value::of(document).indented()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -5,14 +5,15 @@ pub mod lifetime;
 use crate::gpg;
 use crate::signer::{Signer, short, ssh_fingerprint};
 use cairn_core::atomic::write_whole;
+use cairn_core::date::{self, DAY};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
-use cairn_trust::date::{self, DAY};
 use cairn_trust::envelope::{EnvelopeError, Keyring};
 use cairn_trust::folder::{Evidence, TrustFiles};
 use cairn_trust::people::{People, Person};
 use cairn_trust::policy::Algorithms;
 use std::path::{Path, PathBuf};
+use toml_edit::{Array, DocumentMut, value};
 
 /// How long a key counts unless a day is given, in seconds.
 const LIFETIME: i64 = 2 * 365 * DAY;
@@ -23,6 +24,17 @@ pub struct Owner {
     pub name: Option<String>,
     pub organisation: Option<String>,
     pub roles: Vec<String>,
+}
+
+impl Owner {
+    /// The beginning of a new `person.toml`.
+    fn describe(&self) -> String {
+        let mut document = DocumentMut::new();
+        document["name"] = value(self.name.as_deref().unwrap_or(&self.person));
+        document["organisation"] = value(self.organisation.as_deref().unwrap_or("none"));
+        document["roles"] = value(Array::from_iter(&self.roles));
+        document.to_string()
+    }
 }
 
 /// A key that is meant for signing.
@@ -151,12 +163,7 @@ impl<'a> Addition<'a> {
         key.check_unused(&files, &path)?;
         let head = match files.0.contains_key(&path) {
             true => files.text(&path).map_err(doing("read trust/"))?.to_owned(),
-            false => format!(
-                "name = \"{}\"\norganisation = \"{}\"\nroles = {:?}\n",
-                owner.name.as_deref().unwrap_or(&owner.person).replace('\\', "\\\\").replace('"', "\\\""),
-                owner.organisation.as_deref().unwrap_or("none"),
-                owner.roles,
-            ),
+            false => owner.describe(),
         };
         let text = head + &key.table(not_after, now, output);
         let invalid = |error| Failure::usage("this would not be a valid person.toml").cause(error);

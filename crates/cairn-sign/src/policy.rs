@@ -5,8 +5,8 @@ mod changes;
 use crate::signature_file;
 use crate::signer::Signer;
 use cairn_core::atomic::write_whole;
+use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::date::DAY;
 use cairn_trust::envelope::Keyring;
 use cairn_trust::folder::{
     self, Evidence, FolderError, Found, KnownRoot, TrustFiles, root_file, root_folder,
@@ -168,12 +168,12 @@ impl Proposal {
 
     /// The newest document, provided that it lists the files that its signer sees.
     pub fn to_sign(&self) -> Result<&Root> {
-        let missing = || Failure::failed("there is no root document to sign").hint("cairn policy propose");
+        let missing = || Failure::failed("there is no root document to sign").suggest("policy propose");
         let root = self.newest.as_ref().ok_or_else(missing)?;
         self.files.check(root).map_err(|e| {
             Failure::failed("trust/ changed since the root document was proposed")
                 .because(&e)
-                .hint("cairn policy propose")
+                .suggest("policy propose")
         })?;
         Ok(root)
     }

@@ -37,5 +37,5 @@ fn has_room(evidence: &Evidence, folder: &str, name: &str) -> Result<()> {
     }
     Err(Failure::failed(format!("{folder} is full"))
         .cause(format!("it has {} signatures, and verifiers refuse a directory with more", files.len()))
-        .hint("cairn verify names those that do not count: remove such files, then sign again"))
+        .suggest("verify names those that do not count: remove such files, then sign again"))
 }

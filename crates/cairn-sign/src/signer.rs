@@ -59,9 +59,11 @@ impl<'a> Signer<'a> {
                     .filter(|key| key.signs && key.has_secret)
                     .map(|_| PathBuf::new()),
                 // Some encrypted files do not reveal their fingerprint.
-                (KeyKind::Ssh, Some(file)) => ssh_fingerprint(file)
-                    .map_or(file.exists(), |found| found == key.fingerprint)
-                    .then(|| file.to_owned()),
+                (KeyKind::Ssh, Some(file)) => match ssh_fingerprint(file) {
+                    Ok(found) if found == key.fingerprint => Some(file.to_owned()),
+                    Err(_) if file.exists() => Some(file.to_owned()),
+                    _ => None,
+                },
                 // The agent comes first: the file may need a passphrase that nobody can type here.
                 (KeyKind::Ssh, None) if is_in_agent(&key.fingerprint) => Some(public),
                 (KeyKind::Ssh, None) => own_copy(&public),
@@ -169,5 +171,8 @@ pub(crate) fn short(fingerprint: &str) -> String {
 /// The person whose secret key is on this machine, if there is exactly one.
 pub fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
     let mut here = trust.people.iter().filter(|person| Signer::find(trust, person, None, now).is_ok());
-    here.next().filter(|_| here.next().is_none())
+    match (here.next(), here.next()) {
+        (Some(only), None) => Some(only),
+        _ => None,
+    }
 }

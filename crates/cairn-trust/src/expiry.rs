@@ -1,10 +1,10 @@
 //! What expires when, and when it is time to renew it.
 
-use crate::date::{self, DAY};
 use crate::folder::Trust;
 use crate::gate::Gate;
 use crate::policy::Policy;
 use crate::statement::Snapshot;
+use cairn_core::date::{self, DAY};
 use cairn_core::text::count;
 use cairn_core::tree::Name;
 use std::fmt;

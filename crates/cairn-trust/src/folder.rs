@@ -85,7 +85,7 @@ pub enum FolderError {
 type Result<T> = std::result::Result<T, FolderError>;
 
 /// What a client keeps of the root that it last accepted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct KnownRoot {
     /// Its version.
     pub version: i64,
@@ -252,7 +252,7 @@ impl From<&FolderError> for Failure {
                 "nobody vouches for images in this tree yet, so none can be verified",
             )
             .because(error)
-            .hint("cairn policy setup YOUR-NAME")
+            .suggest("policy setup YOUR-NAME")
             .hint("what that does: docs/team.md, \"The first ceremony\""),
             FolderError::Files { path, .. } => failure
                 .hint(format!("if nobody meant to change it: git checkout -- trust/{path}"))
@@ -261,7 +261,7 @@ impl From<&FolderError> for Failure {
                 .hint(format!("git checkout -- trust/{path}"))
                 .hint("if git converted it, first put the line `* -text` into .gitattributes"),
             FolderError::Root { source: Unaccepted::Expired | Unaccepted::TooFew { .. }, .. } => {
-                failure.hint("cairn status    # in the team's clone, says who must sign")
+                failure.suggest("status    # in the team's clone, says who must sign")
             }
             FolderError::RootReplaced(_) => failure.hint(
                 "compare `cairn policy show` with somebody; for another project use a CAIRN_HOME of its own",

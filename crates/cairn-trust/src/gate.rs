@@ -1,11 +1,14 @@
 //! The one gate: an image is trusted only if every image that it was built from is.
 //!
 //! `cairn verify`, the catalogue and the exported policy show a [`Verdict`]. `pull`,
-//! `--from-layout`, `publish` and `push` need a [`Permit`].
+//! `--from-layout`, `publish`, `push` and a build on a pinned image need a [`Permit`].
 
 mod older;
+mod permit;
 mod platforms;
 mod published;
+
+pub use permit::{Accept, Permit};
 
 use crate::folder::{Evidence, FolderError};
 use crate::judge::Judge;
@@ -59,38 +62,6 @@ pub struct Side<'a> {
     pub digests: &'a Digests,
     /// A package inherits the worst verdict of the images that it pins.
     pub pins: BTreeMap<Name, Vec<Pin>>,
-}
-
-/// What a command accepts. None accepts an objection, an expired snapshot or a rollback.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Accept {
-    Trusted,
-    /// Also the recorded images of a tree without signers.
-    Unsigned,
-    /// Also images that only lack signatures.
-    Unvouched,
-}
-
-/// Proof that the recorded image of a package passed the gate.
-#[derive(Debug)]
-pub struct Permit<'a> {
-    subject: &'a Subject,
-    image: Digest,
-    verdict: Rc<Verdict>,
-}
-
-impl Permit<'_> {
-    pub fn subject(&self) -> &Subject {
-        self.subject
-    }
-
-    pub fn image(&self) -> Digest {
-        self.image
-    }
-
-    pub fn verdict(&self) -> &Verdict {
-        &self.verdict
-    }
 }
 
 impl Gate {
@@ -223,24 +194,6 @@ impl Gate {
     /// What `digests/` records for the packages of the tree.
     pub fn recorded(&self) -> &BTreeMap<Name, Digest> {
         &self.recorded
-    }
-
-    /// Lets the recorded image of a package pass, or gives every reason why not.
-    pub fn permit(&self, name: &Name, accept: Accept) -> Result<Permit<'_>> {
-        let verdict = self.verdict(name);
-        let passes = match verdict.status() {
-            Status::Trusted => true,
-            Status::Unsigned => accept != Accept::Trusted,
-            Status::Unvouched => accept == Accept::Unvouched,
-            _ => false,
-        };
-        match self.subject(name).zip(self.recorded.get(name)) {
-            Some((subject, image)) if passes => Ok(Permit { subject, image: *image, verdict }),
-            _ => {
-                let failure = Failure::new(Kind::Untrusted, format!("{name} is not trusted"));
-                Err(verdict.reasons.iter().chain(&verdict.ignored).fold(failure, Failure::cause))
-            }
-        }
     }
 
     /// The verdict on the recorded image of a package, as the tree defines it now.

@@ -2,9 +2,10 @@
 
 use crate::folder::{Evidence, Trust};
 use crate::freshness::{self, Stale};
+use crate::inputs;
 use crate::roots::Seen;
 use crate::statement::{Entry, Named, Snapshot};
-use crate::{inputs, parallel};
+use cairn_core::parallel;
 use cairn_core::tree::Name;
 
 /// Oldest first.
@@ -16,7 +17,9 @@ impl History {
     pub fn read(trust: &Trust) -> Result<History, Stale> {
         let numbers = trust.evidence.numbered("snapshots")?;
         let mut complete = Vec::new();
-        for candidates in parallel::map(&numbers, |number| freshness::candidates(trust, *number, None)) {
+        for candidates in
+            parallel::map(&numbers, parallel::cpus(), |number| freshness::candidates(trust, *number, None))
+        {
             complete.extend(
                 candidates?.into_iter().filter(|one| one.is_complete).map(|one| (one.snapshot, one.seen)),
             );

@@ -10,14 +10,14 @@
 //! ```
 //!
 //! [`quorum::decide`] is pure: no file, no clock, no network. [`judge::Judge`] adds the newest
-//! snapshot, and [`gate::Gate`] every image below. Whatever takes or hands out an image needs a
+//! snapshot, and [`gate::Gate`] every image below. Whatever takes, pins or hands out an image needs a
 //! [`gate::Permit`], which only the gate makes. Everything else in this crate reads their input,
 //! and refuses what two readers could understand in two ways.
 #![forbid(unsafe_code)]
 
+pub mod authority;
 pub mod bundle;
 pub mod collect;
-pub mod date;
 pub mod envelope;
 pub mod expiry;
 pub mod folder;
@@ -27,13 +27,11 @@ pub mod history;
 pub mod inputs;
 pub mod judge;
 pub mod near_miss;
-mod parallel;
 pub mod people;
 pub mod pins;
 pub mod policy;
 pub mod publisher;
 pub mod quorum;
-pub mod reference;
 pub mod roots;
 pub mod statement;
 pub mod subject;

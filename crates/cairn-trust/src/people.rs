@@ -17,7 +17,7 @@
 //! PERSON, the folder's name, is the identity that is counted: lower-case letters,
 //! digits and `-`. A machine has the role `machine` and no other.
 
-use crate::date::Date;
+use cairn_core::date::Date;
 use cairn_core::digest::Digest;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};

@@ -4,12 +4,15 @@ use std::fmt;
 use std::rc::Rc;
 
 use cairn_core::digest::Digest;
+use cairn_core::reference::{is_host, split_tag};
 use cairn_core::tree::Name;
+use cairn_core::url::Address;
 
 use crate::verdict::{Status, Verdict};
 
-/// A judged pin.
+/// A judged pin. Only this crate makes one.
 #[derive(Debug, Clone)]
+#[non_exhaustive]
 pub struct Pin {
     /// As the definition has it.
     pub name: String,
@@ -41,19 +44,18 @@ impl fmt::Display for Pin {
 /// An image's name as `HOST/PATH`, with Docker's defaults and without a tag. Every spelling of a name gives the
 /// same text, so that none escapes its publisher's verdict.
 pub fn repository(name: &str) -> String {
-    let name = name.rsplit_once(':').filter(|(_, tag)| !tag.contains('/')).map_or(name, |(name, _)| name);
+    let (name, _) = split_tag(name);
     address(&if name.contains('/') { name.to_owned() } else { format!("library/{name}") })
 }
 
 /// The same for the part in front of a publisher's packages. A scheme and a login are dropped.
 pub fn address(text: &str) -> String {
-    let (is_url, text) = (text.contains("://"), text.to_lowercase());
-    let text = text.split_once("://").map_or(&*text, |(_, rest)| rest).trim_end_matches('/');
-    let (host, path) = text.split_at(text.find('/').unwrap_or(text.len()));
-    if !is_url && host != "localhost" && !host.contains(['.', ':']) {
-        return format!("docker.io/{text}");
+    let text = text.to_lowercase();
+    let address = Address::split(&text);
+    let (host, path) = (address.host(), address.path.trim_end_matches('/'));
+    if address.scheme.is_none() && !is_host(address.authority) {
+        return format!("docker.io/{}{path}", address.authority);
     }
-    let host = host.rsplit('@').next().unwrap_or(host);
     let (host, port) =
         host.rsplit_once(':').map_or((host, ""), |(host, port)| (host, port.trim_start_matches('0')));
     let host = match host.trim_end_matches('.') {

@@ -17,6 +17,7 @@ use crate::trust_state::{StateFile, TrustState};
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result, doing};
+use cairn_core::url::Address;
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -35,10 +36,9 @@ impl Publisher {
     /// `state` is the directory for what must outlive a cache. The scheme, a login, a default port and a final
     /// slash are not part of an address.
     pub fn new(state: &Path, address: &str) -> Publisher {
-        let rest = address.split_once("://").map_or(address, |(_, rest)| rest).trim_end_matches('/');
-        let (host, path) = rest.split_at(rest.find('/').unwrap_or(rest.len()));
-        let host = host.rsplit('@').next().unwrap_or(host).trim_end_matches(":443").trim_end_matches(":80");
-        let address = host.to_lowercase() + path;
+        let parts = Address::split(address);
+        let host = parts.host().trim_end_matches(":443").trim_end_matches(":80");
+        let address = host.to_lowercase() + parts.path.trim_end_matches('/');
         let directory = state.join("publishers").join(Digest::of(address.as_bytes()).hex());
         Publisher { address, state: StateFile::at(directory.join("trust.json"), None), directory }
     }

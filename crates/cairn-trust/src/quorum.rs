@@ -28,10 +28,10 @@ mod objections;
 
 pub use objections::{Objection, Said};
 
-use crate::date::DAY;
 use crate::people::People;
 use crate::policy::Policy;
 use crate::statement::{Entry, Named, Reproduction, Statement};
+use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;

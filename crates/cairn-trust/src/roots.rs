@@ -6,9 +6,9 @@
 //! nobody can be added or removed without enough of those who were there before, and
 //! nobody can be named who does not hold his key.
 
-use crate::date::DAY;
 use crate::people::{People, Role};
 use crate::statement::{Root, Snapshot};
+use cairn_core::date::DAY;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Why a root or a snapshot is not accepted.
@@ -89,7 +89,7 @@ pub fn check_current(root: &Root, people: &People, now: i64) -> Result<(), Unacc
 }
 
 /// What a client remembers of the last snapshot that it accepted.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Seen {
     /// Its number.
     pub number: i64,

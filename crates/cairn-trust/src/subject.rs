@@ -79,7 +79,7 @@ fn images<'a>(
 pub fn chosen(all: &[Subject], names: &[Name]) -> Result<Vec<Subject>> {
     if let Some(name) = names.iter().find(|name| !all.iter().any(|s| s.name == **name)) {
         return Err(Failure::failed(format!("{name} needs a package that has no line in digests/"))
-            .hint(format!("cairn build --update {name}")));
+            .suggest(format!("build --update {name}")));
     }
     Ok(all.iter().filter(|s| names.is_empty() || names.contains(&s.name)).cloned().collect())
 }

@@ -18,8 +18,9 @@ use crate::roots::Seen;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::json::Value;
+use cairn_core::json::{self, Value};
 use rustix::fs::{FlockOperation, flock};
+use serde::{Deserialize, Serialize};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
@@ -28,6 +29,24 @@ use std::path::{Path, PathBuf};
 pub struct TrustState {
     pub root: Option<KnownRoot>,
     pub snapshot: Option<Seen>,
+}
+
+/// What the file holds.
+#[derive(Serialize, Deserialize)]
+struct StoredState {
+    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
+    root: Option<KnownRoot>,
+    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
+    snapshot: Option<Seen>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tree: Option<String>,
+}
+
+/// cairn never writes `null` here, so that is damage, and not an empty memory.
+fn not_null<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
+    from: D,
+) -> std::result::Result<Option<T>, D::Error> {
+    T::deserialize(from).map(Some)
 }
 
 /// The file, and where a former version kept it.
@@ -124,14 +143,11 @@ impl TrustState {
     }
 
     fn json(&self, tree: Option<Digest>) -> Value {
-        let pair = |number: (&'static str, i64), digest: Digest| {
-            Value::object([(number.0, Value::Number(number.1)), ("digest", digest.to_string().into())])
-        };
-        let mut members = Vec::new();
-        members.extend(self.root.map(|r| ("root", pair(("version", r.version), r.digest))));
-        members.extend(self.snapshot.map(|s| ("snapshot", pair(("number", s.number), s.digest))));
-        members.extend(tree.map(|tree| ("tree", tree.to_string().into())));
-        Value::object(members)
+        Value::of(&StoredState {
+            root: self.root,
+            snapshot: self.snapshot,
+            tree: tree.map(|tree| tree.to_string()),
+        })
     }
 }
 
@@ -147,17 +163,8 @@ fn read(path: &Path) -> Result<TrustState> {
             .cause("it holds the newest root and snapshot seen here")
             .hint("compare `cairn policy show` with another machine, then delete the file to start over")
     };
-    let value = Value::parse(&bytes).map_err(|_| damaged())?;
-    let pair = |name: &str, number: &str| -> Result<Option<(i64, Digest)>> {
-        let Some(object) = value.get(name) else { return Ok(None) };
-        let number = object.get(number).and_then(Value::as_number).ok_or_else(damaged)?;
-        let digest = object.get("digest").and_then(Value::as_str).and_then(|d| d.parse().ok());
-        Ok(Some((number, digest.ok_or_else(damaged)?)))
-    };
-    Ok(TrustState {
-        root: pair("root", "version")?.map(|(version, digest)| KnownRoot { version, digest }),
-        snapshot: pair("snapshot", "number")?.map(|(number, digest)| Seen { number, digest }),
-    })
+    let StoredState { root, snapshot, .. } = json::from_slice(&bytes).map_err(|_| damaged())?;
+    Ok(TrustState { root, snapshot })
 }
 
 #[cfg(test)]

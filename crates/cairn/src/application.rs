@@ -90,7 +90,7 @@ pub fn fetch_pins(
     let (from, settings) =
         (publishers(global, store, &Site::default(), download, &output)?, settings(&project)?);
     for pin in verdicts::judge(&from, &settings, packages())?.values().flatten() {
-        verdicts::admit(pin, &settings, &output)?;
+        verdicts::permit(pin, &settings, &output)?;
     }
     let context =
         Context { root: &project.root, tree, store, fetcher: &sources::fetcher(&project)?, report: &output };

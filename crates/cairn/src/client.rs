@@ -3,8 +3,8 @@
 use crate::args::{Global, Site};
 use crate::error::{Failure, Result};
 use crate::project::Project;
+use cairn_core::reference::{Reference, url};
 use cairn_core::store::Store;
-use cairn_trust::reference::{Reference, url};
 use cairn_trust::trust_state::StateFile;
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt;

@@ -4,17 +4,18 @@ pub use cairn_core::failure::{Failure, Kind, Result, doing};
 
 use crate::args::Global;
 use crate::output::print_json;
+use cairn_core::hint::{ApplicationArguments, Scope};
 use cairn_core::platform::Platform;
 use cairn_core::text::quote;
 use std::io;
 use std::process::ExitCode;
 
 /// Prints to standard error, or as one JSON object to standard output.
-pub fn report(failure: &Failure, json: bool, colours: bool) -> ExitCode {
+pub fn report(failure: &Failure, scope: &Scope, json: bool, colours: bool) -> ExitCode {
     if json {
-        print_json(&failure.json());
+        print_json(&failure.json(scope));
     } else {
-        eprint!("{}", failure.text(colours));
+        eprint!("{}", failure.text(scope, colours));
     }
     ExitCode::from(failure.kind.status())
 }
@@ -36,10 +37,10 @@ pub fn platform_option(platform: Platform) -> String {
     if platform == Platform::NATIVE { String::new() } else { format!("--platform {platform} ") }
 }
 
-/// Gives the commands in hints the application's directory and options, because its name alone does not find it.
-pub fn on_application(mut failure: Failure, global: &Global) -> Failure {
+/// What the commands in hints must repeat.
+pub fn scope(global: &Global) -> Scope {
     let Some(application) = global.application.as_ref().filter(|_| !global.is_second_build) else {
-        return failure;
+        return Scope { platform: global.platform, application: None };
     };
     let is_here = std::env::current_dir().is_ok_and(|here| here == application.dir);
     let dir = if is_here { ".".to_owned() } else { quote(&application.dir.to_string_lossy()) };
@@ -49,25 +50,6 @@ pub fn on_application(mut failure: Failure, global: &Global) -> Failure {
     options.extend(given.target.iter().map(|stage| format!("--target {} ", quote(stage))));
     options.extend(given.build_arg.iter().map(|arg| format!("--build-arg {} ", quote(arg))));
     options.extend(given.allow_network.then_some("--allow-network "));
-    for hint in &mut failure.hints {
-        for (command, options) in [("log", ""), ("shell", &options), ("fetch", &options)] {
-            *hint = hint.replace(
-                &format!("cairn {command} {}", application.name),
-                &format!("cairn {command} {options}{dir}"),
-            );
-        }
-    }
-    failure
-}
-
-/// Makes the commands in hints about the same platform.
-pub fn on_platform(mut failure: Failure, platform: Platform) -> Failure {
-    let line = |line: &str| match line.strip_prefix("cairn ").filter(|rest| !rest.contains("--platform")) {
-        Some(rest) => format!("cairn {}{rest}", platform_option(platform)),
-        None => line.to_owned(),
-    };
-    for hint in &mut failure.hints {
-        *hint = hint.lines().map(line).collect::<Vec<_>>().join("\n");
-    }
-    failure
+    let application = Some(ApplicationArguments { name: application.name.clone(), directory: dir, options });
+    Scope { platform: global.platform, application }
 }

@@ -21,6 +21,7 @@ mod session;
 mod sources;
 
 use args::Cli;
+use cairn_core::hint::Scope;
 use error::Failure;
 #[cfg(not(feature = "whole"))]
 use lazy_compile::application;
@@ -56,10 +57,10 @@ fn refuse(error: &clap::Error) -> ExitCode {
         error.exit();
     }
     let text = error.to_string();
-    let line = |line: &str| Some(line.trim().strip_prefix("tip: ")?.to_owned());
+    let line = |line: &str| Some(line.trim().strip_prefix("tip: ")?.into());
     let mut failure = Failure::usage(text.lines().next().unwrap_or_default().trim_start_matches("error: "));
     failure.hints = text.lines().filter_map(line).collect();
-    error::report(&failure, true, false)
+    error::report(&failure, &Scope::NATIVE, true, false)
 }
 
 fn main() -> ExitCode {
@@ -74,7 +75,7 @@ fn main() -> ExitCode {
     let ended = selection::resolve(&mut cli).and_then(|()| commands::run(&cli, output));
     #[cfg(not(feature = "whole"))]
     if ended.is_err() && lazy_compile::is_needed() {
-        return error::report(&lazy_compile::go_on(output), output.json, output.colours);
+        return error::report(&lazy_compile::go_on(output), &Scope::NATIVE, output.json, output.colours);
     }
     match ended {
         Ok(code) => {
@@ -84,9 +85,6 @@ fn main() -> ExitCode {
             }
             code
         }
-        Err(failure) => {
-            let failure = error::on_application(failure, &cli.global);
-            error::report(&error::on_platform(failure, cli.global.platform), output.json, output.colours)
-        }
+        Err(failure) => error::report(&failure, &error::scope(&cli.global), output.json, output.colours),
     }
 }

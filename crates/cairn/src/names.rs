@@ -66,7 +66,7 @@ pub fn unknown(tree: &Tree, text: &str) -> Failure {
             .collect()
     };
     match near[..] {
-        [] => failure.hint("cairn list    # every package"),
+        [] => failure.suggest("list    # every package"),
         _ => failure.hint(format!("did you mean {}?", near.join(" or "))),
     }
 }
@@ -91,7 +91,7 @@ fn from_path(text: &str) -> Option<Name> {
 /// `GROUP/NAME`, or `GROUP-NAME` as in file names, for a package that no tree has.
 pub fn parse(text: &str) -> Result<Name> {
     let parsed = if text.contains('/') { text.parse() } else { Name::from_flat(text) };
-    parsed.map_err(|e| Failure::usage(e.to_string()).hint("cairn graph    # lists the packages"))
+    parsed.map_err(|e| Failure::usage(e.to_string()).suggest("graph    # lists the packages"))
 }
 
 #[cfg(test)]
@@ -145,7 +145,7 @@ mod tests {
         }
         let wrong = |text: &str| find(&tree, text).expect_err(text);
         assert_eq!(wrong("lz4").what, "lz4 can be core/lz4 or user/lz4");
-        assert_eq!(wrong("core/gc").hints, ["did you mean core/gcc?"]);
-        assert_eq!(wrong("pythn").hints, ["did you mean pallet/python or core/python?"]);
+        assert_eq!(wrong("core/gc").hints, ["did you mean core/gcc?".into()]);
+        assert_eq!(wrong("pythn").hints, ["did you mean pallet/python or core/python?".into()]);
     }
 }

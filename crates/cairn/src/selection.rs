@@ -30,7 +30,7 @@ pub fn resolve(cli: &mut Cli) -> Result<()> {
         [] => None,
         _ => {
             return Err(Failure::usage("a command takes one application")
-                .hint("cairn build -o FILE.tar DIR    # for each"));
+                .suggest("build -o FILE.tar DIR    # for each"));
         }
     };
     let Some(dir) = dir else {
@@ -39,7 +39,7 @@ pub fn resolve(cli: &mut Cli) -> Result<()> {
         return if options == Dockerfile::default() {
             Ok(())
         } else {
-            Err(Failure::usage(misplaced).hint("cairn build DIRECTORY"))
+            Err(Failure::usage(misplaced).suggest("build DIRECTORY"))
         };
     };
     let name = match words.first().filter(|_| global.is_second_build) {

@@ -66,7 +66,7 @@ pub fn engine_on(
         || project.application.is_none()
         || !is_variant && tree::application::records(&project.root).contains(&"digests")
     {
-        engine.load_digests(&project.digests()).map_err(|e| failure(&e))?;
+        engine.load_digests(&project.digests())?;
     }
     engine.sources = Arc::new(StoreSources::new(&project, store, how.offline)?.reporting(output));
     watch(&mut engine, &project, output);
@@ -207,7 +207,7 @@ pub fn unfinished(
     targets: &[Name],
     twins: bool,
 ) -> Result<(Vec<Name>, Tasks)> {
-    let names = engine.unfinished(targets).map_err(|e| failure(&e))?;
+    let names = engine.unfinished(targets)?;
     let estimates: Vec<Option<f64>> = names.iter().map(|name| engine.estimate(name.as_str())).collect();
     let tasks = prospect(engine, &Project::find(global)?, twins).tasks(&names, &estimates);
     Ok((names, tasks))
@@ -222,7 +222,7 @@ pub fn provide_images(
     output: Output,
 ) -> Result<()> {
     if engine.tree.platform.unless_default().is_some() {
-        let left = engine.unfinished(targets).map_err(|e| failure(&e))?;
+        let left = engine.unfinished(targets)?;
         cross::provide(
             global,
             &engine.store,
@@ -271,7 +271,7 @@ pub fn try_fetch(
 
 /// The unfinished packages that lack a source. One that was begun has what it needs.
 fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a Package>> {
-    let left = engine.unfinished(targets).map_err(|e| failure(&e))?;
+    let left = engine.unfinished(targets)?;
     let unfinished: BTreeSet<&Name> = left.iter().collect();
     // `look` walks all that is below a package, so it is called only for those that could start now.
     let begun = |name: &Name| {

@@ -6,6 +6,7 @@ use crate::project::Project;
 use cairn_build::Sources;
 use cairn_build::sources::SourceError;
 use cairn_core::digest::{self, Digest};
+use cairn_core::hint::Hint;
 use cairn_core::parallel;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry, SourceUrl};
 use cairn_core::store::{Lock, Store};
@@ -62,14 +63,10 @@ impl StoreSources {
         });
         let failed: Vec<(&Name, SourceError)> = results.into_iter().flatten().collect();
         let Some((_, first)) = failed.first() else { return Ok(()) };
-        let mut names: Vec<&str> = failed.iter().map(|(name, _)| name.as_str()).collect();
+        let mut names: Vec<Name> = failed.iter().map(|&(name, _)| name.clone()).collect();
         names.dedup();
-        let hint = if first.offline {
-            format!("cairn fetch {}", names.join(" "))
-        } else {
-            OTHER_LOCATION.to_owned()
-        };
-        let what = match names[..] {
+        let hint = if first.offline { Hint::Fetch(names.clone()) } else { OTHER_LOCATION.into() };
+        let what = match &names[..] {
             [name] => format!("{name}: a source is missing"),
             _ => format!("{} sources are missing", failed.len()),
         };

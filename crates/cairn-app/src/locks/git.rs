@@ -2,12 +2,10 @@
 //!
 //! They are read from git's objects. Nothing is checked out, so no filter, hook or line-ending setting applies.
 
-use std::path::Path;
-use std::process::{Command, Stdio};
-
 use cairn_build::drivers::normal::{Builder, NormalError};
 use cairn_core::tar::Kind;
 use cairn_core::text::redact;
+use cairn_fetch::git::Git;
 use cairn_packaging::Context;
 
 use super::Attempt;
@@ -34,15 +32,10 @@ fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attem
     }
     context.report.note(&format!("Fetching {}", redact(url)));
     let directory = context.store.tmp_dir()?;
-    let repository = Repository(directory.path());
-    repository.fetch(url, commit)?;
-    let listing = String::from_utf8(repository.git(&[
-        "ls-tree",
-        "-r",
-        "-l",
-        "-z",
-        &format!("{commit}^{{commit}}"),
-    ])?)?;
+    let git = Git::Untrusted(directory.path());
+    fetch(git, url, commit)?;
+    let listing =
+        String::from_utf8(git.run(&["ls-tree", "-r", "-l", "-z", &format!("{commit}^{{commit}}")])?)?;
     let (mut files, mut blobs, mut total) = (Vec::new(), Vec::new(), 0);
     for (facts, path) in listing.split('\0').filter_map(|line| line.split_once('\t')) {
         match facts.split_whitespace().collect::<Vec<_>>()[..] {
@@ -51,7 +44,7 @@ fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attem
                 blobs.push((path, mode, object, size.parse::<usize>()?));
             }
             [_, "commit", object, _] => {
-                let Some(inner) = repository.submodule(commit, path) else { continue };
+                let Some(inner) = submodule(git, commit, path) else { continue };
                 let found = nested(context, &resolve(url, &inner), object, depth + 1)?;
                 files.extend(
                     found.into_iter().map(|file| File { path: format!("{path}/{}", file.path), ..file }),
@@ -65,8 +58,7 @@ fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attem
     }
     for batch in blobs.chunks(1000) {
         let objects = batch.iter().map(|(_, _, object, _)| *object);
-        let contents =
-            repository.git(&["show", "--no-textconv"].into_iter().chain(objects).collect::<Vec<_>>())?;
+        let contents = git.run(&["show", "--no-textconv"].into_iter().chain(objects).collect::<Vec<_>>())?;
         let mut rest = &contents[..];
         for (path, mode, _, size) in batch {
             let data = rest.split_off(..*size).ok_or("git's output is truncated")?.to_vec();
@@ -97,44 +89,43 @@ fn resolve(parent: &str, url: &str) -> String {
     }
 }
 
-struct Repository<'a>(&'a Path);
-
-impl Repository<'_> {
-    fn fetch(&self, url: &str, commit: &str) -> Attempt<()> {
-        self.git(&["init", "--quiet", "--bare"])?;
-        // Not every server sends a commit by its hash.
-        self.git(&["fetch", "--quiet", "--depth=1", "--", url, commit])
-            .or_else(|_| self.git(&["fetch", "--quiet", "--", url, "+refs/*:refs/remote/*"]))
-            .map(drop)
+fn fetch(git: Git<'_>, url: &str, commit: &str) -> Attempt<()> {
+    git.run(&["init", "--quiet", "--bare"])?;
+    // Not every server sends a commit by its hash.
+    if git.run(&["fetch", "--quiet", "--depth=1", "--", url, commit]).is_err() {
+        git.run(&["fetch", "--quiet", "--", url, "+refs/*:refs/remote/*"])?;
     }
+    Ok(())
+}
 
-    /// The URL of the submodule at `path`, unless it has none or is not to be updated.
-    fn submodule(&self, commit: &str, path: &str) -> Option<String> {
-        let config = self
-            .git(&["config", "-z", "--list", "--no-includes", "--blob", &format!("{commit}:.gitmodules")])
-            .ok()?;
-        let config = String::from_utf8_lossy(&config);
-        let entries = || config.split('\0').filter_map(|entry| entry.split_once('\n'));
-        let section =
-            entries().find_map(|(key, value)| key.strip_suffix(".path").filter(|_| value == path))?;
-        let value = |name: &str| {
-            entries().find(|(key, _)| *key == format!("{section}.{name}")).map(|(_, value)| value)
-        };
-        value("url").filter(|_| value("update") != Some("none")).map(str::to_owned)
+/// The URL of the submodule at `path`, unless it has none or is not to be updated.
+fn submodule(git: Git<'_>, commit: &str, path: &str) -> Option<String> {
+    let blob = format!("{commit}:.gitmodules");
+    let config = git.text(&["config", "-z", "--list", "--no-includes", "--blob", &blob]).ok()?;
+    let entries = || config.split('\0').filter_map(|entry| entry.split_once('\n'));
+    let section =
+        entries().filter(|(_, value)| *value == path).find_map(|(key, _)| key.strip_suffix(".path"))?;
+    let value =
+        |name: &str| entries().find(|(key, _)| *key == format!("{section}.{name}")).map(|(_, value)| value);
+    match value("update") {
+        Some("none") => None,
+        _ => value("url").map(str::to_owned),
     }
+}
 
-    fn git(&self, arguments: &[&str]) -> Attempt<Vec<u8>> {
-        let mut git = Command::new("git");
-        git.arg("--no-replace-objects").args(arguments).env("GIT_DIR", self.0).env_remove("GIT_WORK_TREE");
-        // A stranger's lock file must not read local repositories or run a helper.
-        git.env("GIT_ALLOW_PROTOCOL", "git:http:https:ssh").env("GIT_TERMINAL_PROMPT", "0");
-        let output = git.stdin(Stdio::null()).output().map_err(|error| format!("cannot run git: {error}"))?;
-        match output.status.success() {
-            true => Ok(output.stdout),
-            false => {
-                Err(format!("git {}: {}", arguments[0], String::from_utf8_lossy(&output.stderr).trim())
-                    .into())
-            }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_relative_submodule_is_found_beside_its_parent() {
+        for (url, found) in [
+            ("../c", "ssh://h/a/c"),
+            ("../../c", "ssh://h/c"),
+            ("./c", "ssh://h/a/b/c"),
+            ("git://i/c", "git://i/c"),
+        ] {
+            assert_eq!(resolve("ssh://h/a/b/", url), found);
         }
     }
 }

@@ -3,24 +3,24 @@
 use cairn_build::drivers::normal::Builder;
 use cairn_core::json::Value;
 use cairn_packaging::Context;
-use cairn_packaging::lock::npm;
+use cairn_packaging::lock::npm::{Module, NpmLock};
+use std::collections::BTreeMap;
 
 use super::{Attempt, add_source, download};
 
 pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let mut lock = Value::parse(text.as_bytes())?;
+    let NpmLock { document: mut lock, mut modules } = NpmLock::parse(text)?;
+    // To install from version 1, today's npm asks the registry, which a build cannot reach.
     let too_old = "it is in the format of npm 6: run npm install --package-lock-only --lockfile-version 3";
     let mut packages = lock.get("packages").and_then(Value::as_object).ok_or(too_old)?.to_vec();
-    let (mut entries, mut files) = (Vec::new(), Vec::new());
+    modules.retain(is_downloaded);
+    let files: Vec<_> = modules.iter().map(Module::archive).collect::<Result<_, _>>()?;
+    let hashes: BTreeMap<_, _> =
+        modules.iter().map(|module| &module.path).zip(download(context, &files)?).collect();
     for (path, package) in &mut packages {
-        if let Some((_, name)) = path.rsplit_once("node_modules/").filter(|_| is_downloaded(package)) {
-            files.push(npm::file(name, package)?);
-            entries.push(package);
-        }
-    }
-    for (package, hash) in entries.into_iter().zip(download(context, &files)?) {
+        let Some(hash) = hashes.get(&*path) else { continue };
         let file = format!("{}.tgz", hash.hex());
-        add_source(context, layer, &file, &hash)?;
+        add_source(context, layer, &file, hash)?;
         set(package, "resolved", format!("file:/npm/{file}").into());
     }
     set(&mut lock, "packages", Value::Object(packages));
@@ -28,23 +28,40 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
 }
 
 /// Whether npm needs the archive on Linux with one of our CPUs.
-fn is_downloaded(package: &Value) -> bool {
-    let is = |key: &str| package.get(key) == Some(&Value::Bool(true));
-    let allows = |key: &str, ours: &[&str]| {
-        let fits = |name: &str| name.starts_with('!') || name == "any" || ours.contains(&name);
-        package
-            .get(key)
-            .and_then(Value::as_array)
-            .is_none_or(|names| names.iter().filter_map(Value::as_str).any(fits))
+fn is_downloaded(module: &Module) -> bool {
+    let allows = |names: &Option<Vec<String>>, ours: &[&str]| {
+        let fits = |name: &String| name.starts_with('!') || name == "any" || ours.contains(&name.as_str());
+        names.as_ref().is_none_or(|names| names.iter().any(fits))
     };
-    !is("link")
-        && !is("inBundle")
-        && (!is("optional") || allows("os", &["linux"]) && allows("cpu", &["x64", "arm64"]))
+    let runs_here = allows(&module.os, &["linux"]) && allows(&module.cpu, &["x64", "arm64"]);
+    module.has_archive() && (runs_here || !module.optional)
 }
 
 fn set(object: &mut Value, key: &str, value: Value) {
     if let Value::Object(members) = object {
         members.retain(|(name, _)| name != key);
         members.push((key.to_owned(), value));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_archives_that_npm_would_skip_are_left_out() {
+        for (members, wanted) in [
+            (r#""resolved": false"#, true),
+            (r#""link": true"#, false),
+            (r#""inBundle": true"#, false),
+            (r#""os": ["darwin"]"#, true),
+            (r#""optional": true, "os": ["darwin"]"#, false),
+            (r#""optional": true, "os": "linux""#, true),
+            (r#""optional": true, "os": ["!win32"], "cpu": ["arm64"]"#, true),
+            (r#""optional": true, "os": ["linux"], "cpu": ["s390x"]"#, false),
+        ] {
+            let text = format!(r#"{{"packages": {{"node_modules/a": {{{members}}}}}}}"#);
+            assert_eq!(is_downloaded(&NpmLock::parse(&text).expect(members).modules[0]), wanted, "{members}");
+        }
     }
 }

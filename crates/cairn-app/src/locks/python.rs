@@ -2,38 +2,23 @@
 
 use cairn_build::drivers::normal::Builder;
 use cairn_core::digest::Digest;
+use cairn_core::platform::Platform;
 use cairn_core::text;
 use cairn_packaging::Context;
-use cairn_packaging::lock::{Error, Hash, Locked, python};
-use toml::Value;
+use cairn_packaging::lock::python::{self, Distribution, PythonLock};
+use cairn_packaging::lock::{Error, Hash, Locked};
 
-use super::{Attempt, add_source, download, field, list};
+use super::{Attempt, add_source, download};
 
 /// `uv.lock`, `pylock.toml` or `poetry.lock`.
 pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let lock = Value::Table(text.parse()?);
-    let packages = list(&lock, "package").iter().chain(list(&lock, "packages"));
-    let (own, others): (Vec<_>, Vec<_>) = packages.partition(|package| python::is_own(package));
+    let lock = PythonLock::parse(text)?;
     let mut files = Vec::new();
-    for package in &others {
-        let name = field(package, "name");
-        if let Some(place) = python::other_place(package) {
-            return Err(Error::Elsewhere(format!("{name} ({place})")).into());
-        }
-        files.extend(usable(context, name, python::files(package, lock.get("metadata")))?);
+    for package in lock.downloads() {
+        files.extend(usable(context.tree.platform, &package.name, package.files())?);
     }
-    let constraints: String = others.iter().copied().filter_map(constraint).collect();
-    layer.add_text("constraints.txt", &constraints)?;
-    // uv lists what the project needs directly; the other formats mark each package.
-    let is_main = |package: &&Value| {
-        package.get("groups").is_none() || list(package, "groups").contains(&"main".into())
-    };
-    let wanted: Vec<&Value> = match own.iter().any(|package| package.get("source").is_some()) {
-        true => own.iter().flat_map(|package| list(package, "dependencies")).collect(),
-        false => others.into_iter().filter(is_main).collect(),
-    };
-    let is_own = |wanted: &Value| own.iter().any(|package| field(package, "name") == field(wanted, "name"));
-    let requirements = wanted.into_iter().filter(|wanted| !is_own(wanted)).map(requirement);
+    layer.add_text("constraints.txt", &lock.downloads().filter_map(constraint).collect::<String>())?;
+    let requirements = lock.requirements().into_iter().map(|wanted| wanted.to_string());
     finish(context, layer, &files, requirements.chain(["--constraint constraints.txt".to_owned()]).collect())
 }
 
@@ -71,7 +56,7 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
                 .ok_or(format!("the index has no file of {name} with {hash}"))?;
             Ok((file.as_str(), Some(Hash::Sha256(*hash))))
         };
-        files.extend(usable(context, name, hashes.iter().map(named).collect::<Attempt<_>>()?)?);
+        files.extend(usable(context.tree.platform, name, hashes.iter().map(named).collect::<Attempt<_>>()?)?);
         requirements.push(requirement.to_owned());
     }
     finish(context, layer, &files, requirements)
@@ -79,47 +64,25 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
 
 /// A wheel without compiled code; otherwise the source archive and the wheels for musl.
 fn usable(
-    context: &Context<'_>,
+    platform: Platform,
     name: &str,
     mut files: Vec<(&str, Option<Hash>)>,
 ) -> Result<Vec<Locked>, Error> {
     let is_pure = |file: &str| file.ends_with("-none-any.whl");
     let has_pure = files.iter().any(|(file, _)| is_pure(file));
     let is_ours = |file: &str| {
-        !file.ends_with(".whl")
-            || file.contains("musllinux") && file.contains(context.tree.platform.machine())
+        !file.ends_with(".whl") || file.contains("musllinux") && file.contains(platform.machine())
     };
     files.retain(|(file, _)| if has_pure { is_pure(file) } else { is_ours(file) });
-    let locked = |(file, hash): (&str, Option<Hash>)| {
-        Ok(Locked {
-            location: python::location(name, file),
-            hash: hash.ok_or_else(|| Error::NoHash(name.to_owned()))?,
-        })
-    };
-    files.into_iter().map(locked).collect()
-}
-
-fn requirement(package: &Value) -> String {
-    let extras: Vec<&str> = list(package, "extra").iter().filter_map(Value::as_str).collect();
-    let marker = field(package, if package.get("markers").is_some() { "markers" } else { "marker" });
-    let parts = [
-        ("", field(package, "name"), ""),
-        ("[", &extras.join(","), "]"),
-        ("==", field(package, "version"), ""),
-        (" ; ", marker, ""),
-    ];
-    parts
-        .iter()
-        .filter(|(_, text, _)| !text.is_empty())
-        .flat_map(|(before, text, after)| [*before, text, after])
-        .collect()
+    files.into_iter().map(|(file, hash)| python::locked(name, file, hash)).collect()
 }
 
 /// uv can lock several versions of a package, each for certain environments.
-fn constraint(package: &Value) -> Option<String> {
-    let markers: Vec<&str> = list(package, "resolution-markers").iter().filter_map(Value::as_str).collect();
-    let (name, version) = (field(package, "name"), field(package, "version"));
-    (!markers.is_empty()).then(|| format!("{name}=={version} ; {}\n", markers.join(" or ")))
+fn constraint(Distribution { name, version, resolution_markers, .. }: &Distribution) -> Option<String> {
+    if resolution_markers.is_empty() {
+        return None;
+    }
+    Some(format!("{name}=={version} ; {}\n", resolution_markers.join(" or ")))
 }
 
 fn finish(
@@ -135,4 +98,28 @@ fn finish(
         "requirements.txt",
         &format!("--no-index\n--find-links .\n{}\n", requirements.join("\n")),
     )?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pip_gets_only_files_that_work_with_musl_on_this_platform() {
+        let all = [
+            "a-none-any.whl",
+            "a.tar.gz",
+            "a-musllinux_aarch64.whl",
+            "a-musllinux_x86_64.whl",
+            "a-manylinux_aarch64.whl",
+        ];
+        for (offered, wanted) in [(&all[..], &all[..1]), (&all[1..], &all[1..3])] {
+            let files = offered.iter().map(|file| (*file, Some(Hash::Sha256(Digest::of(b""))))).collect();
+            let taken = usable(Platform::Arm64, "a", files).expect("all have hashes");
+            assert_eq!(
+                taken.iter().filter_map(|file| file.location.rsplit('/').next()).collect::<Vec<_>>(),
+                wanted
+            );
+        }
+    }
 }

@@ -9,6 +9,7 @@ use cairn_core::containerfile::{Kind, Recipe, Span, Word, parse_application};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::expand_global;
+use cairn_core::reference::split_tag;
 use cairn_core::tree::application::read_dockerfile;
 use cairn_trust::pins;
 
@@ -32,7 +33,7 @@ pub(super) struct Use<'a> {
 
 impl Use<'_> {
     pub fn tag(&self) -> Option<&str> {
-        Some(self.name.rsplit('/').next()?.split_once(':')?.1)
+        split_tag(&self.name).1
     }
 }
 

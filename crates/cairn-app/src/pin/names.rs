@@ -1,5 +1,6 @@
 //! The packages that take the place of stagex's images and Docker's official ones.
 
+use cairn_core::reference::split_tag;
 use cairn_core::tree::Name;
 use cairn_trust::pins;
 
@@ -33,13 +34,13 @@ const STAGEX: [(&str, &str); 12] = [
     ("user-runtime", "static"),
 ];
 
-/// Best first.
-pub(super) fn candidates(image: &Use<'_>) -> Vec<Name> {
-    let repository = pins::repository(&image.name);
+/// Best first. `is_built_in` says that a RUN line runs on the image.
+pub(super) fn candidates(image: &str, is_built_in: bool) -> Vec<Name> {
+    let (repository, tag) = (pins::repository(image), split_tag(image).1.unwrap_or_default());
     let names = match repository.split('/').collect::<Vec<_>>()[1..] {
-        [.., "stagex", name] => stagex(name, image.is_built_in),
-        [.., "library", name] | [name @ "valkey", "valkey"] => official(name, image),
-        [name] if repository.starts_with("docker.io/") => official(name, image),
+        [.., "stagex", name] => stagex(name, is_built_in),
+        [.., "library", name] | [name @ "valkey", "valkey"] => official(name, tag, is_built_in),
+        [name] if repository.starts_with("docker.io/") => official(name, tag, is_built_in),
         ["distroless" | "chainguard", name] if name.starts_with("static") => vec!["pallet/static".to_owned()],
         // Our own names, as a definition in the tree or `cairn export --local` has them.
         [group, name] if repository.starts_with("docker.io/") || repository.starts_with("localhost/") => {
@@ -63,27 +64,29 @@ fn stagex(flat: &str, is_built_in: bool) -> Vec<String> {
     let name =
         ["core-", "user-", "bootstrap-"].iter().find_map(|group| flat.strip_prefix(group)).unwrap_or(flat);
     let name = renamed(&STAGEX, name);
-    is_built_in
-        .then(|| format!("pallet/{name}-dev"))
-        .into_iter()
-        .chain(["core", "user", "pallet", "bootstrap"].map(|group| format!("{group}/{name}")))
-        .collect()
+    let mut names = ["core", "user", "pallet", "bootstrap"].map(|group| format!("{group}/{name}")).to_vec();
+    if is_built_in {
+        names.insert(0, format!("pallet/{name}-dev"));
+    }
+    names
 }
 
-fn official(name: &str, image: &Use<'_>) -> Vec<String> {
-    let (name, tag) = (renamed(&OFFICIAL, name), image.tag().unwrap_or_default());
+fn official(name: &str, tag: &str, is_built_in: bool) -> Vec<String> {
+    let name = renamed(&OFFICIAL, name);
     if tag.contains("apache") || tag.contains("windows") {
         return Vec::new();
     }
     let major = tag.split(['.', '-']).next().unwrap_or_default();
     let is_compiler = matches!(name, "gcc" | "go" | "rust");
-    let choices = [
-        (image.is_built_in || is_compiler).then(|| format!("{name}-dev")),
-        tag.contains("jre").then(|| "jre".to_owned()),
-        Some(format!("{name}-{major}")),
-        Some(name.to_owned()),
-    ];
-    choices.into_iter().flatten().map(|name| format!("pallet/{name}")).collect()
+    let mut names = Vec::new();
+    if is_built_in || is_compiler {
+        names.push(format!("pallet/{name}-dev"));
+    }
+    if tag.contains("jre") {
+        names.push("pallet/jre".to_owned());
+    }
+    names.extend([format!("pallet/{name}-{major}"), format!("pallet/{name}")]);
+    names
 }
 
 /// What the user should know about the move.
@@ -110,4 +113,25 @@ pub(super) fn remarks(image: &Use<'_>, package: &Name, version: &str) -> Vec<Str
         });
     }
     remarks
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_image_that_runs_build_steps_moves_to_a_pallet_with_tools() {
+        for (image, is_built_in, best) in [
+            ("node:22-alpine", false, Some("pallet/node-22")),
+            ("node:22-alpine", true, Some("pallet/node-dev")),
+            ("golang:1", false, Some("pallet/go-dev")),
+            ("eclipse-temurin:21-jre", false, Some("pallet/jre")),
+            ("stagex/core-nodejs", false, Some("core/node")),
+            ("stagex/core-nodejs", true, Some("pallet/node-dev")),
+            ("php:8-apache", false, None),
+            ("a.example/team/node", false, None),
+        ] {
+            assert_eq!(candidates(image, is_built_in).first().map(Name::as_str), best, "{image}");
+        }
+    }
 }

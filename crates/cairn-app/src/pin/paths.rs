@@ -85,9 +85,11 @@ fn untranslatable(document: &Document, base: &Moved, line: &Instruction) -> Opti
         Kind::Copy(copy) => copy.transfer.chown.as_ref()?,
         _ => return None,
     };
-    let user = user.text.split(':').next()?;
-    let is_missing = user == "nonroot" || (user == "node" && !base.name.ends_with("node-dev"));
-    is_missing.then(|| format!("the user {user}: write 1000:1000"))
+    match user.text.split(':').next()? {
+        "node" if base.name.ends_with("node-dev") => None,
+        user @ ("node" | "nonroot") => Some(format!("the user {user}: write 1000:1000")),
+        _ => None,
+    }
 }
 
 /// Looks each source up in the new image.
@@ -138,10 +140,10 @@ fn sources(
 
 /// pip installs into a directory that has Python's version in its name.
 fn python_version(document: &Document, moved: &Moved, word: &Word, outcome: &mut Outcome<'_>) {
-    let Some((front, rest)) = word.text.split_once("/lib/python3.").filter(|_| moved.name.contains("python"))
-    else {
+    if !moved.name.contains("python") {
         return;
-    };
+    }
+    let Some((front, rest)) = word.text.split_once("/lib/python3.") else { return };
     let back = rest.trim_start_matches(|c: char| c.is_ascii_digit());
     let path = format!("{front}/lib/python3.{}{back}", moved.version.split('.').nth(1).unwrap_or_default());
     if path != word.text && back != rest {

@@ -28,7 +28,7 @@ pub fn rebuild(
     let missing = engine.unfinished(targets).map_err(|error| Failure::from(&error))?;
     if let Some(name) = missing.iter().find(|name| recorded(engine, name).is_none()) {
         return Err(Failure::failed(format!("{name} has no recorded digest to compare with"))
-            .hint(format!("cairn reproduce {name}    # builds it twice")));
+            .suggest(format!("reproduce {name}    # builds it twice")));
     }
     let finished = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
     engine.imported = finished.into_iter().map(|(name, built)| (name, built.record.clone())).collect();

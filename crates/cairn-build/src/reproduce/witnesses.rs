@@ -63,7 +63,7 @@ pub fn require_engines(witnesses: &Witnesses) -> Result<()> {
     let Some(missing) = witnesses.named.iter().find(|engine| !engine.answers()) else { return Ok(()) };
     Err(Failure::failed(format!("{} is not installed, or does not answer", missing.name()))
         .hint(format!("{} version    # shows why", missing.name()))
-        .hint("cairn reproduce --with none    # without another engine"))
+        .suggest("reproduce --with none    # without another engine"))
 }
 
 /// Fails if an engine was asked for by name and cannot build all the targets.
@@ -73,7 +73,7 @@ pub fn require_support(engine: &Engine, witnesses: &Witnesses, targets: &[Name])
         if let Some(reason) = engine.refusal(name).map_err(|error| Failure::from(&error))? {
             return Err(Failure::failed(format!("{} cannot build {name}", named.name()))
                 .cause(reason)
-                .hint(format!("cairn reproduce --with none {name}    # without another engine")));
+                .suggest(format!("reproduce --with none {name}    # without another engine")));
         }
     }
     Ok(())

@@ -1,9 +1,10 @@
 //! Writing config, manifest and index as BuildKit does.
 
 use crate::digest::Digest;
+use crate::index::{Descriptor, Index};
 use crate::json::Value;
 
-use super::{CONFIG_TYPE, CREATED, Config, History, INDEX_TYPE, LAYER_TYPE, Layer, MANIFEST_TYPE};
+use super::{CONFIG_TYPE, CREATED, Config, History, LAYER_TYPE, Layer, MANIFEST_TYPE};
 
 /// The two documents of an image, ready to be stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -33,19 +34,10 @@ pub fn assemble_on(config: &Config, layers: &[Layer], inherited: usize) -> Assem
 
 /// The `index.json` that BuildKit puts beside one image in an OCI layout.
 pub fn index(manifest_digest: Digest, manifest_size: u64, config: &Config) -> Vec<u8> {
-    let entry = Value::object([
-        ("mediaType", MANIFEST_TYPE.into()),
-        ("digest", manifest_digest.to_string().into()),
-        ("size", number(manifest_size)),
-        ("annotations", Value::object([("org.opencontainers.image.created", CREATED.into())])),
-        ("platform", platform(config)),
-    ]);
-    let index = Value::object([
-        ("schemaVersion", 2.into()),
-        ("mediaType", INDEX_TYPE.into()),
-        ("manifests", Value::Array(vec![entry])),
-    ]);
-    index.compact().into_bytes()
+    let entry = Descriptor::new(MANIFEST_TYPE, manifest_digest, manifest_size)
+        .with_annotations(&[("org.opencontainers.image.created", CREATED)])
+        .with("platform", platform(config));
+    Index { manifests: vec![entry] }.into_json().compact().into_bytes()
 }
 
 /// The platform as an index names it.

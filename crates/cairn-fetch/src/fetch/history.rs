@@ -4,26 +4,22 @@
 //! empty repository, without the settings of the tree, the user or the machine.
 
 use super::AttemptError;
-use std::env;
+use crate::git::Git;
+use crate::program::{self, Error};
 use std::ffi::OsStr;
 use std::fs::{self, File};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
-use std::process::{Command, Stdio};
 
 pub(super) fn archive(tree: &Path, commit: &str, into: &Path) -> Result<(), AttemptError> {
-    let objects = run(Command::new("git").arg("-C").arg(tree).args(["rev-parse", "--git-path", "objects"]))?;
+    let objects = Git::Clone(tree).run(&["rev-parse", "--git-path", "objects"]).map_err(explain)?;
+    let objects = tree.join(OsStr::from_bytes(objects.trim_ascii_end()));
     let empty = into.with_extension("git");
     fs::create_dir_all(empty.join("refs"))?;
     fs::write(empty.join("HEAD"), "ref: refs/heads/none\n")?;
-    let result = run(Command::new("git")
-        .args(["--bare", "archive", "--format=tar", commit])
-        .env_clear()
-        .envs(env::var_os("PATH").map(|path| ("PATH", path)))
-        .envs([("GIT_ATTR_NOSYSTEM", "1"), ("GIT_CONFIG_NOSYSTEM", "1")])
-        .env("GIT_DIR", &empty)
-        .env("GIT_OBJECT_DIRECTORY", tree.join(OsStr::from_bytes(objects.trim_ascii_end())))
-        .stdout(File::create(into)?));
+    let mut git =
+        Git::Isolated { empty: &empty, objects: &objects }.command(&["archive", "--format=tar", commit]);
+    let result = program::run(git.stdout(File::create(into)?)).map_err(explain);
     fs::remove_dir_all(empty)?;
     if result.is_err() {
         fs::remove_file(into)?;
@@ -31,14 +27,13 @@ pub(super) fn archive(tree: &Path, commit: &str, into: &Path) -> Result<(), Atte
     result.map(drop)
 }
 
-fn run(git: &mut Command) -> Result<Vec<u8>, AttemptError> {
-    let reason = match git.stdin(Stdio::null()).output() {
-        Ok(output) if output.status.success() => return Ok(output.stdout),
-        Ok(output) => String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or("failed").to_owned(),
-        Err(error) => error.to_string(),
+fn explain(error: Error) -> AttemptError {
+    let reason = match error {
+        Error::Exit { stderr, .. } => stderr.lines().next().unwrap_or("failed").to_owned(),
+        Error::Start { source, .. } => source.to_string(),
     };
-    Err(AttemptError::Client(format!(
+    AttemptError::Client(format!(
         "git: {reason}; this source needs a clone with its history (git fetch --unshallow; in a partial \
          clone, git fetch --refetch --no-filter), or a mirror in TREE_MIRROR"
-    )))
+    ))
 }

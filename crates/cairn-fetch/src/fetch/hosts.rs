@@ -5,6 +5,7 @@
 //! is left alone for the rest of the run.
 
 use super::AttemptError;
+use cairn_core::url::Address;
 use std::collections::HashMap;
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
@@ -130,6 +131,5 @@ impl Drop for Slot<'_> {
 
 /// `HOST:PORT`
 fn host_name(url: &str) -> &str {
-    let rest = url.split_once("://").map_or("", |(_, rest)| rest);
-    rest.split('/').next().unwrap_or(rest)
+    Address::split(url).authority
 }

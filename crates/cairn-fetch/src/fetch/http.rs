@@ -312,16 +312,15 @@ fn size(part: &Path) -> u64 {
 
 /// Where a redirect from `url` leads.
 pub(super) fn redirected(url: &str, to: &str) -> String {
-    let scheme = url.find("://").map_or(0, |at| at + 3);
-    let path = url[scheme..].find(['/', '?', '#']).map_or(url.len(), |at| scheme + at);
-    let folder = url[path..].split(['?', '#']).next().unwrap_or_default();
-    let folder = folder.rfind('/').map_or("/", |at| &folder[..=at]);
+    let base: ureq::http::Uri = url.parse().unwrap_or_default();
+    let (Some(scheme), Some(authority)) = (base.scheme(), base.authority()) else { return to.to_owned() };
+    let (directory, _) = base.path().rsplit_once('/').unwrap_or_default();
     let absolute = to.find(':').is_some_and(|at| to[..at].bytes().all(|c| c.is_ascii_alphanumeric()));
     match to {
         _ if absolute => to.to_owned(),
-        _ if to.starts_with("//") => format!("{}{}", &url[..scheme - 2], to),
-        _ if to.starts_with('/') => format!("{}{to}", &url[..path]),
-        _ => format!("{}{folder}{to}", &url[..path]),
+        _ if to.starts_with("//") => format!("{scheme}:{to}"),
+        _ if to.starts_with('/') => format!("{scheme}://{authority}{to}"),
+        _ => format!("{scheme}://{authority}{directory}/{to}"),
     }
 }
 

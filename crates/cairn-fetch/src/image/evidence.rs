@@ -3,9 +3,11 @@
 use super::registry::{PREFIX, Repository};
 use crate::fetch::{self, AttemptError};
 use cairn_core::digest::Digest;
+use cairn_core::index::Descriptor;
 use cairn_core::json::Value;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
+use cairn_core::url::is_url;
 use flate2::read::GzDecoder;
 use std::fs::{self, File};
 use std::io::Read;
@@ -22,7 +24,7 @@ pub fn download(
     cached: Option<Vec<u8>>,
     output: &dyn Report,
 ) -> Result<Vec<u8>, String> {
-    if !place.contains("://") {
+    if !is_url(place) {
         return decompress(&Path::new(place).join("evidence.gz"));
     }
     let directory = store.tmp_dir().map_err(|error| error.to_string())?;
@@ -59,8 +61,8 @@ fn from_registry(store: &Store, url: &str) -> Result<Vec<u8>, String> {
 fn only_layer(manifest: &[u8]) -> Option<Digest> {
     let manifest = Value::parse(manifest).ok()?;
     let [layer] = manifest.get("layers")?.as_array()? else { return None };
-    let size = u64::try_from(layer.get("size")?.as_number()?).ok()?;
-    layer.get("digest")?.as_str()?.parse().ok().filter(|_| size <= MAX_BYTES)
+    let layer = Descriptor::read(layer);
+    if layer.size()? <= MAX_BYTES { layer.digest() } else { None }
 }
 
 fn decompress(path: &Path) -> Result<Vec<u8>, String> {

@@ -4,7 +4,8 @@
 
 use super::suites::{self, Suite};
 use super::{Query, field};
-use crate::{apt, date};
+use crate::apt;
+use cairn_core::date;
 use cairn_core::report::Report;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -151,7 +152,7 @@ fn list(directory: &Path, target: &str) -> Option<List> {
         .find_map(|ending| existing(&format!("{key}{ending}")))?;
     let release = fs::read_to_string(existing("InRelease").or_else(|| existing("Release"))?).ok()?;
     let now = UNIX_EPOCH.elapsed().ok()?.as_secs();
-    let time = |name| field(&release, name).and_then(date::parse).unwrap_or(now);
+    let time = |name| field(&release, name).and_then(date::parse_release).unwrap_or(now);
     field(&release, "Origin")?.starts_with("Debian").then(|| List {
         file,
         is_binary: key.ends_with("Packages"),

@@ -24,7 +24,7 @@ pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Fi
     let damaged = |why: String| {
         Failure::failed(format!("the image of {} cannot be read", package.name))
             .cause(why)
-            .hint("cairn fsck finds damaged files")
+            .suggest("fsck finds damaged files")
     };
     let image = read_image(&engine.store.home().join("blobs/sha256"), image).map_err(damaged)?;
     let mut seen = Seen { definition: &package.recipe.text, ..Seen::default() };

@@ -3,13 +3,12 @@
 
 use std::collections::HashMap;
 
+use crate::version::is_pinned;
 use cairn_core::digest::Digest;
 use cairn_core::tree::{Name, Package, Tree};
+use cairn_core::url::Address;
 
 use super::{Finding, definition, drawn};
-
-/// Groups that pin versions on purpose: the bootstrap chain, and lists made from lock files.
-const PINNED: [&str; 3] = ["bootstrap", "crates", "modules"];
 
 struct Use<'a> {
     package: &'a Name,
@@ -59,13 +58,6 @@ fn disagreement(ours: &Use<'_>, theirs: &Use<'_>) -> Option<String> {
     (!may_differ).then(|| format!("{other} uses another version of this archive, {file}"))
 }
 
-/// Whether a package keeps its own version. One that is named after its branch, like `go-1.24`, does.
-/// So does `linux-headers`, or every fix in the kernel would rebuild what uses its headers.
-pub(crate) fn is_pinned(name: &Name) -> bool {
-    let is_pin = |text: &str| text == "headers" || text.chars().all(|c| c.is_ascii_digit() || c == '.');
-    PINNED.contains(&name.group()) || name.base().rsplit_once('-').is_some_and(|(_, last)| is_pin(last))
-}
-
 /// What the addresses of all versions of an archive have in common.
 fn without_version(url: &str) -> String {
     let (directory, file) = url.rsplit_once('/').unwrap_or(("", url));
@@ -78,9 +70,9 @@ fn without_version(url: &str) -> String {
         return format!("debian {name}{kind}");
     }
     // Elsewhere a version is a number that follows a separator, or `v`.
-    let (scheme, rest) = url.split_once("://").unwrap_or(("", url));
-    let (host, path) = rest.split_once('/').unwrap_or((rest, ""));
-    let words = path.split(['/', '-', '_', '.']);
+    let Address { scheme, authority: host, path } = Address::split(url);
+    let scheme = scheme.unwrap_or_default();
+    let words = path.trim_start_matches('/').split(['/', '-', '_', '.']);
     let is_number = |word: &&str| word.trim_start_matches('v').parse::<u64>().is_ok();
     format!("{scheme} {host} {}", words.filter(|word| !is_number(word)).collect::<Vec<_>>().join(" "))
 }

@@ -4,73 +4,138 @@ use super::{Error, Hash, Lock, Locked, Options};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use cairn_core::json::Value;
 use cairn_core::plan::Registry;
+use cairn_core::text::without_mark;
+use serde::Deserialize;
 
-pub(super) fn read(document: &Value, options: Options<'_>) -> Result<Lock, Error> {
-    let mut lock = Lock { version: Some(field(document, "version").to_owned()), ..Lock::default() };
-    for (name, package) in packages(document).ok_or(Error::Kind)? {
-        let is = |key: &str| package.get(key) == Some(&Value::Bool(true));
-        if !(is("link") || is("inBundle") || is("bundled") || options.omit_dev && is("dev")) {
-            lock.files.push(file(name, package)?);
+pub struct NpmLock {
+    /// The whole file, for writing a changed copy.
+    pub document: Value,
+    /// All but the project's own packages.
+    pub modules: Vec<Module>,
+}
+
+/// A package in `node_modules`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Module {
+    /// Its key in `packages`. Version 1 has no such table.
+    #[serde(skip)]
+    pub path: String,
+    name: String,
+    version: String,
+    #[serde(deserialize_with = "or_default")]
+    resolved: String,
+    #[serde(deserialize_with = "or_default")]
+    integrity: String,
+    link: bool,
+    #[serde(rename = "inBundle", alias = "bundled")]
+    bundled: bool,
+    dev: bool,
+    pub optional: bool,
+    /// The systems and processors that it is for; `None` for all.
+    #[serde(deserialize_with = "or_default")]
+    pub os: Option<Vec<String>>,
+    #[serde(deserialize_with = "or_default")]
+    pub cpu: Option<Vec<String>>,
+}
+
+/// npm 6 writes `"resolved": false`, and copies `os` and `cpu` from a package whatever their types are.
+fn or_default<'de, D: serde::Deserializer<'de>, T: Deserialize<'de> + Default>(
+    from: D,
+) -> Result<T, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum Lenient<T> {
+        Expected(T),
+        Other(serde::de::IgnoredAny),
+    }
+    Ok(if let Lenient::Expected(value) = Lenient::deserialize(from)? { value } else { T::default() })
+}
+
+impl NpmLock {
+    pub fn parse(text: &str) -> Result<NpmLock, Error> {
+        let document =
+            Value::parse(without_mark(text).as_bytes()).map_err(|error| Error::Syntax(error.to_string()))?;
+        let mut modules = Vec::new();
+        if let Some(packages) = document.get("packages").and_then(Value::as_object) {
+            for (path, entry) in packages {
+                // Without `node_modules` it is the project itself, or a directory in it.
+                if let Some((_, name)) = path.rsplit_once("node_modules/") {
+                    modules.push(Module { path: path.clone(), ..Module::read(name, entry)? });
+                }
+            }
+        } else {
+            document.get("lockfileVersion").ok_or(Error::Kind)?;
+            let mut pending = vec![&document];
+            while let Some(parent) = pending.pop() {
+                for (name, entry) in parent.get("dependencies").and_then(Value::as_object).unwrap_or_default()
+                {
+                    modules.push(Module::read(name, entry)?);
+                    pending.push(entry);
+                }
+            }
         }
+        Ok(NpmLock { document, modules })
     }
-    let weak = lock.files.iter().filter(|file| matches!(file.hash, Hash::Sha1(_))).count();
-    if weak > 0 {
-        lock.remarks.push(format!(
-            "the lock file has only SHA-1 for {weak} of these; their SHA-256 is that of the download"
-        ));
-    }
-    Ok(lock)
-}
 
-fn packages(document: &Value) -> Option<Vec<(&str, &Value)>> {
-    if let Some(packages) = document.get("packages").and_then(Value::as_object) {
-        // Without `node_modules` it is the project itself, or a directory in it.
-        return Some(
-            packages
-                .iter()
-                .filter_map(|(path, package)| Some((path.rsplit_once("node_modules/")?.1, package)))
-                .collect(),
-        );
-    }
-    document.get("lockfileVersion")?;
-    let (mut packages, mut pending) = (Vec::new(), vec![document]);
-    while let Some(parent) = pending.pop() {
-        for (name, package) in parent.get("dependencies").and_then(Value::as_object).unwrap_or_default() {
-            packages.push((name.as_str(), package));
-            pending.push(package);
+    pub(super) fn sources(&self, options: Options<'_>) -> Result<Lock, Error> {
+        let wanted =
+            self.modules.iter().filter(|module| module.has_archive() && !(options.omit_dev && module.dev));
+        let mut lock = Lock {
+            version: self.document.get("version").and_then(Value::as_str).map(str::to_owned),
+            files: wanted.map(Module::archive).collect::<Result<_, _>>()?,
+            remarks: Vec::new(),
+        };
+        let weak = lock.files.iter().filter(|file| matches!(file.hash, Hash::Sha1(_))).count();
+        if weak > 0 {
+            lock.remarks.push(format!(
+                "the lock file has only SHA-1 for {weak} of these; their SHA-256 is that of the download"
+            ));
         }
+        Ok(lock)
     }
-    Some(packages)
 }
 
-/// The archive of one entry.
-pub fn file(name: &str, package: &Value) -> Result<Locked, Error> {
-    let (version, resolved) = (field(package, "version"), field(package, "resolved"));
-    // A project can install a package under another name.
-    let name = package.get("name").and_then(Value::as_str).unwrap_or(name);
-    let (name, version) =
-        version.strip_prefix("npm:").and_then(|real| real.rsplit_once('@')).unwrap_or((name, version));
-    if version.contains(':') {
-        return Err(Error::Elsewhere(format!("{name} ({version})")));
+impl Module {
+    fn read(installed_as: &str, entry: &Value) -> Result<Module, Error> {
+        let mut module: Module =
+            entry.to().map_err(|error| Error::Syntax(format!("{installed_as}: {error}")))?;
+        // An entry has a name only if the project installs the package under another one.
+        if module.name.is_empty() {
+            module.name = installed_as.to_owned();
+        }
+        Ok(module)
     }
-    let file = format!("{}-{version}.tgz", name.rsplit('/').next().unwrap_or(name));
-    // npm can be told to leave the registry's URLs out.
-    let is_registry =
-        resolved.starts_with("http") && resolved.contains(&file) && !resolved.contains("/releases/download/");
-    if !resolved.is_empty() && !is_registry {
-        return Err(Error::Elsewhere(format!("{name} ({resolved})")));
-    }
-    let hash = |prefix: &str| {
-        let encoded = field(package, "integrity").split(' ').find_map(|hash| hash.strip_prefix(prefix))?;
-        BASE64_STANDARD.decode(encoded).ok()
-    };
-    let hash = hash("sha512-").map(Hash::Sha512).or_else(|| hash("sha1-").map(Hash::Sha1));
-    Ok(Locked {
-        location: format!("{}/{name}/-/{file}", Registry::Npm),
-        hash: hash.ok_or_else(|| Error::NoHash(name.to_owned()))?,
-    })
-}
 
-fn field<'a>(object: &'a Value, key: &str) -> &'a str {
-    object.get(key).and_then(Value::as_str).unwrap_or_default()
+    /// Whether it is downloaded by itself: it is neither a link nor part of another archive.
+    pub fn has_archive(&self) -> bool {
+        !self.link && !self.bundled
+    }
+
+    /// Its file in the registry.
+    pub fn archive(&self) -> Result<Locked, Error> {
+        let Module { name, version, resolved, integrity, .. } = self;
+        let (name, version) =
+            version.strip_prefix("npm:").and_then(|real| real.rsplit_once('@')).unwrap_or((name, version));
+        if version.contains(':') {
+            return Err(Error::Elsewhere(format!("{name} ({version})")));
+        }
+        let file = format!("{}-{version}.tgz", name.rsplit('/').next().unwrap_or(name));
+        // npm can be told to leave the registry's URLs out.
+        let is_registry = resolved.starts_with("http")
+            && resolved.contains(&file)
+            && !resolved.contains("/releases/download/");
+        if !resolved.is_empty() && !is_registry {
+            return Err(Error::Elsewhere(format!("{name} ({resolved})")));
+        }
+        let hash = |prefix: &str| {
+            let encoded = integrity.split(' ').find_map(|hash| hash.strip_prefix(prefix))?;
+            BASE64_STANDARD.decode(encoded).ok()
+        };
+        let hash = hash("sha512-").map(Hash::Sha512).or_else(|| hash("sha1-").map(Hash::Sha1));
+        Ok(Locked {
+            location: format!("{}/{name}/-/{file}", Registry::Npm),
+            hash: hash.ok_or_else(|| Error::NoHash(name.to_owned()))?,
+        })
+    }
 }

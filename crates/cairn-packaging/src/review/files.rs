@@ -12,7 +12,6 @@ use cairn_core::tree::{FileKind, Package, RECIPE};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 /// Shows each file that differs from `old`, the text of an earlier definition digest: as a diff if git has the
 /// old version, otherwise whole. With an empty `old` that is every file. Gives the sources of `old`.
@@ -111,16 +110,7 @@ fn compare(out: Report<'_>, store: &Store, path: &str, old: Option<&[u8]>, new: 
         return Ok(());
     };
     let directory = store.tmp_dir().map_err(doing("make a directory"))?;
-    let mut diff = Command::new("diff");
-    for (side, bytes) in [("a", old), ("b", new)] {
-        fs::write(directory.path().join(side), bytes).map_err(doing("write to the store"))?;
-        diff.args(["--label", &format!("{side}/{path}")]);
-    }
-    let ended =
-        diff.current_dir(directory.path()).args(["-au", "a", "b"]).output().map_err(doing("run diff"))?;
-    if ended.status.code() != Some(1) {
-        return Err(Failure::failed("diff failed").cause(String::from_utf8_lossy(&ended.stderr)));
-    }
-    out.text(&String::from_utf8_lossy(&ended.stdout));
-    Ok(())
+    let [a, b] = ["a", "b"].map(|side| directory.path().join(side));
+    fs::write(&a, old).and_then(|()| fs::write(&b, new)).map_err(doing("write to the store"))?;
+    out.diff(path, [&a, &b])
 }

@@ -5,9 +5,10 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{self, Source};
 use cairn_core::tree::Package;
 use cairn_core::tree::{Name, RECIPE};
+use cairn_fetch::git::Git;
+use cairn_fetch::program;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
 
 /// One package's folder through time.
 pub struct History {
@@ -28,10 +29,9 @@ impl History {
     /// The full hash of a revision.
     pub fn commit(&self, revision: &str) -> Result<String> {
         let wanted = format!("{revision}^{{commit}}");
-        let found = self.git(&["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]);
-        match found.filter(|output| output.status.success()) {
-            Some(output) => Ok(text(&output).trim().to_owned()),
-            None => Err(Failure::usage(format!("git has no revision {revision}"))),
+        match self.git().text(&["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]) {
+            Ok(commit) => Ok(commit.trim().to_owned()),
+            Err(_) => Err(Failure::usage(format!("git has no revision {revision}"))),
         }
     }
 
@@ -39,29 +39,26 @@ impl History {
     /// another folder than now. `None` without such a commit, or without git.
     pub fn recorded_before(&self) -> Option<String> {
         let file = format!("digests/{}.txt", self.name.group());
-        let commits = self.git(&["log", "--format=%H", "--", &file]).filter(|o| o.status.success())?;
-        let recorded = |commit: &&str| {
-            let shown = self.git(&["show", &format!("{commit}:./{file}")]);
-            let base = self.name.base();
-            shown.is_some_and(|o| text(&o).lines().any(|line| line.split(' ').nth(1) == Some(base)))
+        let commits = self.git().text(&["log", "--format=%H", "--", &file]).ok()?;
+        let recorded = |commit: &str| {
+            let digests = self.git().text(&["show", &format!("{commit}:./{file}")]).unwrap_or_default();
+            digests.lines().any(|line| line.split(' ').nth(1) == Some(self.name.base()))
         };
-        let other = |commit: &&str| {
-            let same = self.git(&["diff", "--quiet", commit, "--", &self.folder]);
-            same.is_some_and(|o| o.status.code() == Some(1))
-        };
-        let commits = text(&commits);
-        commits.lines().find(|commit| recorded(commit) && other(commit)).map(str::to_owned)
+        commits
+            .lines()
+            .find(|commit| recorded(commit) && self.has_changed_since(commit) == Some(true))
+            .map(str::to_owned)
     }
 
     /// The difference of the folder as it lies here, files that git does not know included.
     pub fn changes(&self, base: &str) -> Result<String> {
         let difference = ["diff", "--no-color", "--no-ext-diff", "--no-textconv", base, "--", &self.folder];
-        let mut shown = self.must(&difference)?;
-        let unknown = self.must(&["ls-files", "-z", "--others", "--exclude-standard", "--", &self.folder])?;
+        let mut shown = self.git().text(&difference)?;
+        let unknown =
+            self.git().text(&["ls-files", "-z", "--others", "--exclude-standard", "--", &self.folder])?;
         for path in unknown.split('\0').filter(|path| !path.is_empty()) {
-            // With --no-index the status says that they differ, which they do.
-            let new = self.git(&["diff", "--no-color", "--no-index", "--", "/dev/null", path]);
-            shown += &new.map(|output| text(&output)).unwrap_or_default();
+            let mut git = self.git().command(&["diff", "--no-color", "--no-index", "--", "/dev/null", path]);
+            shown.extend(program::differences(&mut git)?);
         }
         Ok(shown)
     }
@@ -69,23 +66,18 @@ impl History {
     /// The sources that the definition named at `base`.
     pub fn sources(&self, base: &str) -> Result<BTreeMap<Digest, Source>> {
         let path = format!("{}/{RECIPE}", self.folder);
-        let Some(shown) = self
-            .git(&["show", &format!("{base}:./{path}")])
-            .filter(|o| o.status.success() && self.folder != ".")
-        else {
-            return Ok(BTreeMap::new());
-        };
-        sources_of(&path, &text(&shown))
+        match self.git().text(&["show", &format!("{base}:./{path}")]) {
+            Ok(recipe) if self.folder != "." => sources_of(&path, &recipe),
+            _ => Ok(BTreeMap::new()),
+        }
     }
 
     /// The inputs whose recorded images changed last, if the package itself has not changed since.
     pub fn changed_inputs(&self, needs: &BTreeMap<Name, Digest>) -> Option<Vec<Name>> {
-        let commits = text(&self.git(&["log", "--format=%H", "--max-count=100", "--", "digests"])?);
-        let is_same = |commit: &&str| {
-            self.git(&["diff", "--quiet", commit, "--", &self.folder]).is_some_and(|o| o.status.success())
-        };
+        let commits = self.git().text(&["log", "--format=%H", "--max-count=100", "--", "digests"]).ok()?;
+        let is_same = |commit: &&str| self.has_changed_since(commit) == Some(false);
         commits.lines().take_while(is_same).find_map(|commit| {
-            let lines = text(&self.git(&["grep", "-h", "", commit, "--", "digests"])?);
+            let lines = self.git().text(&["grep", "-h", "", commit, "--", "digests"]).unwrap_or_default();
             let changed = needs
                 .iter()
                 .filter(|(name, image)| !lines.contains(&format!("{} {} ", image.hex(), name.base())));
@@ -94,27 +86,24 @@ impl History {
         })
     }
 
-    fn must(&self, arguments: &[&str]) -> Result<String> {
-        match self.git(arguments) {
-            Some(output) if output.status.success() => Ok(text(&output)),
-            Some(output) => Err(Failure::failed(format!("git {} failed", arguments[0]))
-                .cause(String::from_utf8_lossy(&output.stderr).trim())),
-            None => Err(Failure::failed("git cannot be started").hint("install git")),
-        }
+    /// `None` if git cannot tell.
+    fn has_changed_since(&self, commit: &str) -> Option<bool> {
+        let mut git = self.git().command(&["diff", "--quiet", commit, "--", &self.folder]);
+        Some(program::differences(&mut git).ok()?.is_some())
     }
 
-    fn git(&self, arguments: &[&str]) -> Option<Output> {
-        git(&self.root, arguments)
+    fn git(&self) -> Git<'_> {
+        Git::Clone(&self.root)
     }
 }
 
 /// The version of a file that has this hash, if a commit has it. History can be rewritten, but not to another
 /// text with the same hash.
 pub fn earlier(root: &Path, path: &str, hash: Digest) -> Option<Vec<u8>> {
+    let git = Git::Clone(root);
     let commits =
-        text(&git(root, &["--literal-pathspecs", "log", "--full-history", "--format=%H", "--", path])?);
-    let version =
-        |commit: &str| Some(git(root, &["cat-file", "blob", &format!("{commit}:./{path}")])?.stdout);
+        git.text(&["--literal-pathspecs", "log", "--full-history", "--format=%H", "--", path]).ok()?;
+    let version = |commit: &str| git.run(&["cat-file", "blob", &format!("{commit}:./{path}")]).ok();
     commits.lines().filter_map(version).find(|bytes| Digest::of(bytes) == hash)
 }
 
@@ -125,12 +114,4 @@ pub(super) fn sources_of(path: &str, text: &str) -> Result<BTreeMap<Digest, Sour
     };
     let recipe = cairn_core::containerfile::parse(path, text).map_err(bad)?;
     Ok(plan::needs(&recipe, &BTreeMap::new()).map_err(bad)?.sources)
-}
-
-fn git(root: &Path, arguments: &[&str]) -> Option<Output> {
-    Command::new("git").arg("-C").arg(root).args(arguments).output().ok()
-}
-
-fn text(output: &Output) -> String {
-    String::from_utf8_lossy(&output.stdout).into_owned()
 }

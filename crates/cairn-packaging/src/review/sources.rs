@@ -9,8 +9,7 @@ use cairn_core::plan::Source;
 use cairn_core::store::Store;
 use std::collections::BTreeMap;
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::path::PathBuf;
 
 type List = BTreeMap<Digest, Source>;
 type Items = BTreeMap<String, Item>;
@@ -108,53 +107,22 @@ fn binaries<'a>(out: Report<'_>, items: impl Iterator<Item = (&'a String, &'a It
 
 /// `diff -u` of the texts, through files that are named by number.
 fn differences(out: Report<'_>, store: &Store, old: &Opened, new: &Opened, paths: &[&str]) -> Result<()> {
-    let place = Place::new(store)?;
+    let directory = store.tmp_dir().map_err(doing("make a directory"))?;
+    let copy = |side: &str, number: usize| directory.path().join(format!("{side}-{number}"));
     let numbers: BTreeMap<&str, usize> = paths.iter().copied().zip(0..).collect();
     for (side, opened) in [("old", old), ("new", new)] {
         let taken = archive::read(
             file(store, &opened.digest)?,
             |path| numbers.contains_key(path),
-            |path, bytes| archive::write(&place.file(side, numbers[path]), bytes),
+            |path, bytes| archive::write(&copy(side, numbers[path]), bytes),
         );
         taken.map_err(doing("read a source"))?;
     }
     for (path, number) in &numbers {
-        let side = |side: &str| Some(place.file(side, *number)).filter(|file| file.exists());
+        let side = |side: &str| Some(copy(side, *number)).filter(|file| file.exists());
         let nothing = || PathBuf::from("/dev/null");
         let (a, b) = (side("old").unwrap_or_else(nothing), side("new").unwrap_or_else(nothing));
-        let output = Command::new("diff")
-            .args(["-u", "--label", &format!("a/{path}"), "--label", &format!("b/{path}")])
-            .args([&a, &b])
-            .output()
-            .map_err(doing("run diff"))?;
-        out.text(&String::from_utf8_lossy(&output.stdout));
+        out.diff(path, [&a, &b])?;
     }
     Ok(())
-}
-
-/// A folder that goes away with the comparison.
-struct Place(PathBuf);
-
-impl Place {
-    fn new(store: &Store) -> Result<Place> {
-        let path = store.home().join(format!("review-{}", std::process::id()));
-        // A process of this number may have been killed before.
-        let _ = fs::remove_dir_all(&path);
-        for side in ["old", "new"] {
-            fs::create_dir_all(path.join(side)).map_err(doing(format!("make {}", path.display())))?;
-        }
-        Ok(Place(path))
-    }
-
-    fn file(&self, side: &str, number: usize) -> PathBuf {
-        let folder: &Path = &self.0;
-        folder.join(side).join(number.to_string())
-    }
-}
-
-impl Drop for Place {
-    fn drop(&mut self) {
-        // What cannot be removed is found by its name; the answer stands already.
-        let _ = fs::remove_dir_all(&self.0);
-    }
 }

@@ -3,7 +3,7 @@
 use super::upstream::{self, Origin, Upstream};
 use super::{Newer, Proposal, Release, debian, edit, registry};
 use crate::Context;
-use crate::lint::shared_archives::is_pinned;
+use crate::version::is_pinned;
 use crate::version::translate;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;

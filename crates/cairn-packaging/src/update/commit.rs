@@ -13,10 +13,12 @@ use cairn_core::graph;
 use cairn_core::store::Store;
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Tree};
+use cairn_fetch::git::Git;
+use cairn_fetch::program;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::sync::Arc;
 
 /// What a build needs besides the tree.
@@ -30,24 +32,22 @@ pub struct Builder<'a> {
 
 /// Fails if a commit would not be possible after hours of building, or would not hold what was built.
 pub fn require_clean(root: &Path) -> Result<()> {
-    let changed = git(root, &["status", "--porcelain", "--", "packages", "digests", "mirrors.tsv"])
-        .map_err(|failure| failure.hint("cairn update --write    # without git"))?;
+    let changed = Git::Clone(root)
+        .text(&["status", "--porcelain", "--", "packages", "digests", "mirrors.tsv"])
+        .map_err(|error| Failure::from(error).suggest("update --write    # without git"))?;
     if !changed.is_empty() {
         return Err(Failure::failed("the tree has uncommitted changes")
             .cause(changed.trim_end())
             .hint("commit them, or: git stash --include-untracked"));
     }
-    git(root, &["var", "GIT_COMMITTER_IDENT"]).map(drop)
+    Git::Clone(root).text(&["var", "GIT_COMMITTER_IDENT"])?;
+    Ok(())
 }
 
 /// The changed packages, and all that are built from them.
-pub(super) fn affected(tree: &Tree, mut changed: BTreeSet<Name>) -> Result<BTreeSet<Name>> {
-    for node in graph::order(tree, &graph::sound(tree)).map_err(doing("order the packages"))? {
-        if node.needs.iter().any(|need| changed.contains(need)) {
-            changed.insert(node.name);
-        }
-    }
-    Ok(changed)
+pub(super) fn affected(tree: &Tree, changed: BTreeSet<Name>) -> Result<BTreeSet<Name>> {
+    let order = graph::order(tree, &graph::sound(tree)).map_err(doing("order the packages"))?;
+    Ok(graph::affected(&order, changed))
 }
 
 /// Writes files by their paths below `root`.
@@ -58,9 +58,11 @@ pub(super) fn write(root: &Path, files: &BTreeMap<String, String>) -> Result<()>
 impl Builder<'_> {
     pub(super) fn commit(&self, context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> Result<()> {
         let (root, copy) = (context.root, context.scratch()?);
-        let head = git(root, &["rev-parse", "HEAD"])?;
+        let head = Git::Clone(root).text(&["rev-parse", "HEAD"])?;
         let parts = ["packages", "digests"].map(|name| root.join(name));
-        run(Command::new("cp").arg("-RHp").args(parts.iter().filter(|part| part.exists())).arg(copy.path()))?;
+        program::run(
+            Command::new("cp").arg("-RHp").args(parts.iter().filter(|part| part.exists())).arg(copy.path()),
+        )?;
         write(copy.path(), &plan.files)?;
         let (rebuilt, tests) = self.build(copy.path(), plan)?;
         let mut files = plan.files.clone();
@@ -72,7 +74,7 @@ impl Builder<'_> {
             format!("Rebuilt {}; {} passed.\n", count(rebuilt.len(), "package"), count(tests, "test"));
         let message = message(context, proposal, plan) + &checks;
         require_clean(root)?;
-        if git(root, &["rev-parse", "HEAD"])? != head {
+        if Git::Clone(root).text(&["rev-parse", "HEAD"])? != head {
             return Err(Failure::failed("another commit was made during the build"));
         }
         commit_files(root, &files, &message)
@@ -154,7 +156,9 @@ fn message(context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> String {
 fn commit_files(root: &Path, files: &BTreeMap<String, String>, message: &str) -> Result<()> {
     let paths: Vec<&str> = files.keys().map(String::as_str).collect();
     let before: Vec<_> = paths.iter().map(|path| (root.join(path), fs::read(root.join(path)).ok())).collect();
-    let on_paths = |arguments: &[&str]| git(root, &[arguments, &["--"], &paths].concat());
+    let on_paths = |arguments: &[&str]| {
+        Git::Clone(root).text(&[arguments, &["--"], &paths].concat()).map_err(Failure::from)
+    };
     let result = write(root, files)
         .and_then(|()| on_paths(&["add"]))
         .and_then(|_| on_paths(&["commit", "--quiet", "-m", message]));
@@ -168,18 +172,4 @@ fn commit_files(root: &Path, files: &BTreeMap<String, String>, message: &str) ->
         on_paths(&["reset", "--quiet"])?;
     }
     result.map(drop)
-}
-
-fn git(root: &Path, arguments: &[&str]) -> Result<String> {
-    run(Command::new("git").arg("-C").arg(root).args(arguments))
-}
-
-fn run(command: &mut Command) -> Result<String> {
-    let program = command.get_program().display().to_string();
-    let output = command.stdin(Stdio::null()).output().map_err(doing(format!("run {program}")))?;
-    match output.status.success() {
-        true => Ok(String::from_utf8_lossy(&output.stdout).into_owned()),
-        false => Err(Failure::failed(format!("{program} failed"))
-            .cause(String::from_utf8_lossy(&output.stderr).trim())),
-    }
 }

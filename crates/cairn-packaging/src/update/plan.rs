@@ -7,9 +7,9 @@ use super::{Proposal, Release};
 use crate::Context;
 use crate::archive::{self, Limits};
 use crate::guess::is_version;
-use crate::lint::shared_archives::is_pinned;
 use crate::mirror_table::{self, Table};
 use crate::new::locked;
+use crate::version::is_pinned;
 use crate::version::{branch, translate};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -73,6 +73,16 @@ struct Planner<'a> {
     proposal: &'a Proposal,
     preview: bool,
     plan: Plan,
+}
+
+/// What is known so far of the file that replaces a download.
+struct Successor {
+    url: String,
+    checksum: Option<Digest>,
+    /// Its path in Debian's archive.
+    pool: Option<String>,
+    /// For `mirrors.tsv`.
+    places: Vec<String>,
 }
 
 impl Planner<'_> {
@@ -144,39 +154,17 @@ impl Planner<'_> {
         if let Some((file, (directory, _))) = release.file.as_ref().zip(url.rsplit_once('/')) {
             url = format!("{directory}/{file}");
         }
-        let (mut checksum, mut pool, mut places) = (release.checksum, None, Vec::new());
+        let mut next = Successor { url, checksum: release.checksum, pool: None, places: Vec::new() };
         if let Some((upload, old_pool)) = release.debian.as_ref().zip(old.pool.as_ref()) {
-            let role = |path| split_name(path).map(|(_, _, role)| role);
-            let missing = || Failure::failed(format!("Debian's index has no successor of {old_pool}"));
-            let file =
-                upload.files.iter().find(|file| role(&file.name) == role(old_pool)).ok_or_else(missing)?;
-            let (path, from_pool) = (upload.path(file), old.url.starts_with(VARIABLE));
-            // An archive that Debian has repacked is not what upstream's URL serves. Its name does not always say so:
-            // one that was made from git has only changed its compression.
-            let is_upstreams = index::upstream(&upload.version) == upload.release()
-                && (file.is_signed
-                    || with_compression(old_pool, &path) == *old_pool
-                        && !self.context.fetcher.mirrors.repacked.contains_key(&old.checksum));
-            if from_pool || is_upstreams {
-                let known = self.context.fetcher.mirrors.locations(&old.checksum);
-                let sites = known.filter(|place| {
-                    is_upstreams
-                        && place.starts_with("http")
-                        && snapshot::split(place).is_none()
-                        && place.contains(&values[0].0)
-                });
-                places.extend(sites.map(|site| with_compression(&edit::replace(site, values), &path)));
-                places.extend((!from_pool).then(|| spelled(&path)));
-                places.push(self.context.snapshot(upload.date, &path));
-                url = if from_pool { spelled(&path) } else { with_compression(&url, &path) };
-                (checksum, pool) = (Some(file.digest), Some(path));
-            } else {
-                places.push(format!("{REPACKED}{path}"));
-            }
+            self.follow_debian(&mut next, old, old_pool, upload, values)?;
         }
-        if checksum == Some(old.checksum) && values[1].0 == values[1].1
-            || url == old.url && checksum.is_none()
-        {
+        let Successor { url, checksum, pool, places } = next;
+        let stays = match checksum {
+            Some(checksum) => checksum == old.checksum && values[1].0 == values[1].1,
+            // Without a hash, only another URL shows that the file is new.
+            None => url == old.url,
+        };
+        if stays {
             return Ok(None);
         }
         let checksum = checksum.map_or_else(|| self.hash(&url, old.checksum), Ok)?;
@@ -191,6 +179,46 @@ impl Planner<'_> {
             places,
         });
         Ok(Some(swap))
+    }
+
+    /// Adds what Debian's index knows of the file that follows `old_pool`.
+    fn follow_debian(
+        &self,
+        next: &mut Successor,
+        old: &Download,
+        old_pool: &str,
+        upload: &index::Listed,
+        values: &[Pair],
+    ) -> Result<()> {
+        let role = |path| split_name(path).map(|(_, _, role)| role);
+        let missing = || Failure::failed(format!("Debian's index has no successor of {old_pool}"));
+        let file = upload.files.iter().find(|file| role(&file.name) == role(old_pool)).ok_or_else(missing)?;
+        let (path, mirrors) = (upload.path(file), &self.context.fetcher.mirrors);
+        // An archive that Debian has repacked is not what upstream's URL serves. Its name does not always say so:
+        // one that was made from git has only changed its compression.
+        let is_named_repacked = index::upstream(&upload.version) != upload.release();
+        let seems_repacked =
+            with_compression(old_pool, &path) != old_pool || mirrors.repacked.contains_key(&old.checksum);
+        let is_upstreams = !is_named_repacked && (file.is_signed || !seems_repacked);
+        if is_upstreams {
+            let sites = mirrors.locations(&old.checksum).filter(|place| {
+                place.starts_with("http") && snapshot::split(place).is_none() && place.contains(&values[0].0)
+            });
+            next.places.extend(sites.map(|site| with_compression(&edit::replace(site, values), &path)));
+        }
+        if old.url.starts_with(VARIABLE) {
+            next.url = spelled(&path);
+        } else if is_upstreams {
+            next.url = with_compression(&next.url, &path);
+            next.places.push(spelled(&path));
+        } else {
+            // The definition names upstream's file, so Debian's hash does not apply.
+            next.places.push(format!("{REPACKED}{path}"));
+            return Ok(());
+        }
+        next.places.push(self.context.snapshot(upload.date, &path));
+        (next.checksum, next.pool) = (Some(file.digest), Some(path));
+        Ok(())
     }
 
     /// The hash of a file that no index vouches for.

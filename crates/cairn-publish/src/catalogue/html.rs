@@ -1,59 +1,46 @@
-//! What all pages share: the frame, escaping, sizes.
+//! What all templates share: escaping, badges, sentences and sizes.
 
-use super::Site;
-use cairn_core::text::visible;
+use askama::filters::Escaper;
+use cairn_core::text::is_visible;
+use cairn_trust::verdict::Verdict;
+use std::fmt;
 
-/// A small pile of stones: the only picture that is not data.
-const MARK: &str = r#"<svg class="mark" viewBox="0 0 32 32" aria-hidden="true"><ellipse cx="16" cy="27" rx="12" ry="4"/><ellipse cx="15" cy="19.5" rx="8.6" ry="3.4"/><ellipse cx="17" cy="13" rx="6" ry="2.9"/><ellipse cx="16" cy="7.5" rx="3.4" ry="2.3"/></svg>"#;
+/// The escaper of every template (`askama.toml`). It also spells out characters that would hide text, change its
+/// direction, or act on a terminal when they are pasted.
+#[derive(Clone, Copy)]
+pub struct VisibleHtml;
 
-/// Text as text, between tags and in quoted attributes. What a terminal would obey, and what turns
-/// the direction of writing, is shown as what it is.
-pub fn escape(text: &str) -> String {
-    let mut out = String::with_capacity(text.len());
-    for letter in visible(text).chars() {
-        match letter {
-            '&' => out.push_str("&amp;"),
-            '<' => out.push_str("&lt;"),
-            '>' => out.push_str("&gt;"),
-            '"' => out.push_str("&quot;"),
-            '\'' => out.push_str("&#39;"),
-            _ => out.push(letter),
-        }
+impl Escaper for VisibleHtml {
+    fn write_escaped_str<W: fmt::Write>(&self, mut out: W, text: &str) -> fmt::Result {
+        text.chars().try_for_each(|letter| match letter {
+            '&' => out.write_str("&amp;"),
+            '<' => out.write_str("&lt;"),
+            '>' => out.write_str("&gt;"),
+            '"' => out.write_str("&quot;"),
+            '\'' => out.write_str("&#39;"),
+            // No-break, thin and wide spaces are ordinary in prose.
+            '\n' | '\t' | '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}' => {
+                out.write_char(letter)
+            }
+            _ if is_visible(letter) => out.write_char(letter),
+            _ => write!(out, "{}", letter.escape_default()),
+        })
     }
-    out
 }
 
-/// A whole page. `up` leads from it to the front page: `""` or `"../../"`. `body` is HTML.
-pub fn page(site: &Site, title: &str, up: &str, body: &str) -> String {
-    let home = if up.is_empty() { "./" } else { up };
-    format!(
-        "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
-         <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-         <meta name=\"color-scheme\" content=\"light dark\">\n<title>{} · {name}</title>\n\
-         <link rel=\"stylesheet\" href=\"{up}style.css\">\n<link rel=\"icon\" href=\"data:,\">\n</head>\n<body>\n\
-         <header><a class=\"home\" href=\"{home}\">{MARK}{name}</a></header>\n<main>\n{body}</main>\n\
-         <script src=\"{up}copy.js\"></script>\n</body>\n</html>\n",
-        escape(title),
-        name = escape(site.name())
-    )
+/// The CSS classes of a verdict's badge.
+pub fn badge(verdict: &Verdict) -> &'static str {
+    if verdict.is_trusted() {
+        "people"
+    } else if verdict.status().is_rejected() {
+        "people bad"
+    } else {
+        "people none"
+    }
 }
 
-/// Lines to paste. `copy.js` shows the button.
-pub fn command(text: &str) -> String {
-    format!(
-        "<div class=\"command\"><pre><code>{}</code></pre><button type=\"button\" hidden>Copy</button></div>\n",
-        escape(text)
-    )
-}
-
-/// Text in which backticks mark code.
-pub fn prose(text: &str) -> String {
-    let parts = text.split('`').map(escape).enumerate();
-    parts.map(|(index, part)| if index % 2 == 1 { format!("<code>{part}</code>") } else { part }).collect()
-}
-
-pub fn link(url: &str, text: &str) -> String {
-    format!("<a href=\"{}\">{}</a>", escape(url), escape(text))
+pub fn first_sentence(text: &str) -> String {
+    sentence(text.split_inclusive(". ").next().unwrap_or_default())
 }
 
 /// Definitions go on after the package's name; here the words stand alone.
@@ -83,6 +70,12 @@ mod tests {
 
     #[test]
     fn what_a_package_says_cannot_become_a_tag_or_turn_a_line_around() {
+        let escape = |text| {
+            let mut page = String::new();
+            VisibleHtml.write_escaped_str(&mut page, text).expect("a string takes everything");
+            page
+        };
+        assert_eq!(escape("Acme\u{a0}images"), "Acme\u{a0}images");
         assert_eq!(escape("<b onclick='x'>&\""), "&lt;b onclick=&#39;x&#39;&gt;&amp;&quot;");
         assert_eq!(escape("a\u{202e}b\u{1b}[2J"), "a\\u{202e}b\\u{1b}[2J");
     }

@@ -1,77 +1,49 @@
-//! What an image is built from and what is built from it, as a picture whose names are links.
+//! The layout of the picture that shows what an image is built from, and what is built from it.
 
-use super::html::{self, escape};
+use super::{Entry, Pages};
 use cairn_core::tree::Name;
-use std::fmt::Write;
 
 const ROW: usize = 30;
-const BOX: usize = 200;
 const GAP: usize = 90;
+pub const BOX: usize = 200;
+pub const WIDTH: usize = 3 * BOX + 2 * GAP;
 
-/// The picture, and the same as two lists for a screen that is too narrow for it.
-pub fn html(name: &Name, needs: &[Name], used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
-    let item = |name: &Name| {
-        if known(name) { html::link(&format!("../../{name}/"), name.as_str()) } else { name.to_string() }
-    };
-    let list =
-        |items: Vec<String>| if items.is_empty() { "no other package".to_owned() } else { items.join(", ") };
-    format!(
-        "{}<dl class=\"narrow\"><dt>Built from</dt><dd>{}</dd><dt>Used by</dt><dd>{}</dd></dl>\n",
-        svg(name, needs, used_by, known),
-        list(needs.iter().map(item).collect()),
-        list(used_by.iter().copied().map(item).collect())
-    )
+/// Three columns.
+pub struct Picture<'a> {
+    pub height: usize,
+    pub needs: Vec<Label<'a>>,
+    pub centre: Label<'a>,
+    pub users: Vec<Label<'a>>,
 }
 
-fn svg(name: &Name, needs: &[Name], used_by: &[&Name], known: &dyn Fn(&Name) -> bool) -> String {
-    let left: Vec<&Name> = needs.iter().collect();
-    let rows = left.len().max(used_by.len()).max(1);
-    let height = rows * ROW + 10;
-    let width = 3 * BOX + 2 * GAP;
-    let middle = height / 2;
-    let mut out = format!(
-        "<div class=\"picture\"><svg viewBox=\"0 0 {width} {height}\" role=\"img\" \
-         aria-label=\"{} packages below {name}, {} above it\">\n",
-        left.len(),
-        used_by.len()
-    );
-    side(&mut out, &left, 0, (BOX, BOX + GAP), middle, height, known);
-    side(&mut out, used_by, 2 * (BOX + GAP), (2 * (BOX + GAP), 2 * BOX + GAP), middle, height, known);
-    label(&mut out, BOX + GAP, middle, name.as_str(), "self", None);
-    out.push_str("</svg></div>\n");
-    out
+/// A box with a name, placed by the middle of its left edge.
+pub struct Label<'a> {
+    pub name: &'a Name,
+    pub has_page: bool,
+    pub x: usize,
+    pub y: usize,
 }
 
-/// One column of names, each with a line from its edge to the one in the middle.
-fn side(
-    out: &mut String,
-    names: &[&Name],
-    x: usize,
-    (from, to): (usize, usize),
-    middle: usize,
-    height: usize,
-    known: &dyn Fn(&Name) -> bool,
-) {
-    let top = (height - names.len() * ROW) / 2 + ROW / 2;
-    for (row, name) in names.iter().enumerate() {
-        let y = top + row * ROW;
-        let bend = usize::midpoint(from, to);
-        let _ = writeln!(out, "<path d=\"M{from} {y} C{bend} {y} {bend} {middle} {to} {middle}\"/>");
-        label(out, x, y, name.as_str(), "", known(name).then(|| format!("../../{name}/")));
+impl<'a> Picture<'a> {
+    pub fn new(entry: &'a Entry, users: &[&'a Name], pages: &Pages<'_>) -> Picture<'a> {
+        let height = entry.needs.len().max(users.len()).max(1) * ROW + 10;
+        let label = |name: &'a Name, x, y| Label { name, has_page: pages.contains_key(name), x, y };
+        let column = |names: &[&'a Name], x| {
+            let top = (height - names.len() * ROW) / 2 + ROW / 2;
+            names.iter().enumerate().map(|(row, name)| label(name, x, top + row * ROW)).collect()
+        };
+        Picture {
+            height,
+            needs: column(&Vec::from_iter(&entry.needs), 0),
+            centre: label(&entry.name, BOX + GAP, height / 2),
+            users: column(users, 2 * (BOX + GAP)),
+        }
     }
-}
 
-fn label(out: &mut String, x: usize, y: usize, text: &str, class: &str, link: Option<String>) {
-    let shape = format!(
-        "<g class=\"{class}\"><rect x=\"{x}\" y=\"{}\" width=\"{BOX}\" height=\"{}\" rx=\"5\"/><text x=\"{}\" y=\"{}\">{}</text></g>",
-        y - ROW / 2 + 3,
-        ROW - 6,
-        x + BOX / 2,
-        y + 4,
-        escape(text)
-    );
-    let _ = match link {
-        Some(link) => writeln!(out, "<a href=\"{}\">{shape}</a>", escape(&link)),
-        None => writeln!(out, "{shape}"),
-    };
+    /// The SVG path from a box to the nearer edge of the one in the centre.
+    pub fn curve(&self, &Label { x, y, .. }: &Label<'_>) -> String {
+        let (from, to) = if x < self.centre.x { (x + BOX, self.centre.x) } else { (x, self.centre.x + BOX) };
+        let (bend, middle) = (usize::midpoint(from, to), self.centre.y);
+        format!("M{from} {y} C{bend} {y} {bend} {middle} {to} {middle}")
+    }
 }

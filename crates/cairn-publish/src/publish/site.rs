@@ -5,23 +5,22 @@ use crate::catalogue::{Site, Team};
 use crate::repository::Repository;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::{decode, redact};
+use cairn_core::url::is_http;
+use cairn_fetch::git::Git;
+use cairn_fetch::program;
 use std::path::Path;
-use std::process::Command;
 
 pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Result<Site> {
     let judge = request.gate.judge().ok();
     let mut team = team(request.root)?;
     // An address for SSH is of no use to visitors.
-    let origin = || {
-        git(request.root, &["config", "remote.origin.url"])
-            .filter(|url| url.starts_with("https://") || url.starts_with("http://"))
-    };
+    let origin = || from_history(request.root, &["config", "remote.origin.url"]).filter(|url| is_http(url));
     team.source = team.source.or_else(origin).map(|url| redact(&url));
     Ok(Site {
         team,
         repository: repository.map(|repository| repository.place.clone()).unwrap_or_default(),
         url: repository.map(Repository::site).unwrap_or_default(),
-        state: git(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),
+        state: from_history(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),
         root: judge.map(|judge| judge.trust.known.digest),
         policy: judge.map(|judge| judge.trust.policy.clone()),
         valid_until: judge.and_then(|judge| Some(judge.snapshot().ok()?.expires)),
@@ -31,7 +30,7 @@ pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Resul
 
 /// When the tree's last commit was made, in UTC.
 pub fn commit_time(root: &Path) -> String {
-    git(root, &["log", "-1", "--date=format-local:%Y-%m-%dT%H:%M:%SZ", "--format=%cd"])
+    from_history(root, &["log", "-1", "--date=format-local:%Y-%m-%dT%H:%M:%SZ", "--format=%cd"])
         .unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned())
 }
 
@@ -47,7 +46,7 @@ fn team(root: &Path) -> Result<Team> {
 }
 
 /// `None` if the tree is not a clone, or git is missing.
-fn git(root: &Path, arguments: &[&str]) -> Option<String> {
-    let said = Command::new("git").arg("-C").arg(root).args(arguments).env("TZ", "UTC").output().ok()?;
-    Some(String::from_utf8(said.stdout).ok()?.trim().to_owned()).filter(|text| !text.is_empty())
+fn from_history(root: &Path, arguments: &[&str]) -> Option<String> {
+    let said = program::run(Git::Clone(root).command(arguments).env("TZ", "UTC")).ok()?;
+    Some(String::from_utf8(said).ok()?.trim().to_owned()).filter(|text| !text.is_empty())
 }

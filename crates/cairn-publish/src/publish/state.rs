@@ -5,6 +5,7 @@ use crate::repository::Repository;
 use cairn_core::failure::{Failure, Kind, doing};
 use cairn_core::json::Value;
 use cairn_trust::gate::Gate;
+use serde_json::json;
 
 const FILE: &str = "published.json";
 
@@ -47,10 +48,7 @@ impl State {
     }
 
     pub fn write(&self, folder: &Folder) -> Result<(), Error> {
-        let state = Value::object([
-            ("repository", Value::from(self.repository.as_ref().map(Repository::text).unwrap_or_default())),
-            ("snapshot", self.snapshot.into()),
-        ]);
-        folder.put(FILE, state.compact().as_bytes()).map(drop)
+        let repository = self.repository.as_ref().map(Repository::text).unwrap_or_default();
+        folder.put_json(FILE, &json!({"repository": repository, "snapshot": self.snapshot})).map(drop)
     }
 }

@@ -66,7 +66,9 @@ impl Agenda {
             .into_iter()
             .filter(|duty| self.has(person, *duty));
         let flags: String = flags.flat_map(|duty| [" --", duty.name()]).collect();
-        commands.extend((!flags.is_empty()).then(|| format!("cairn sign --as {person}{flags}")));
+        if !flags.is_empty() {
+            commands.push(format!("cairn sign --as {person}{flags}"));
+        }
         commands
     }
 
@@ -89,11 +91,14 @@ fn builds<'a>(
         };
         again.extend(wanted.extract_if(.., is_foreign));
     }
-    let again = (!again.is_empty()).then(|| format!("cairn build --no-cache{}", words(&again)));
-    again
-        .into_iter()
-        .chain((!wanted.is_empty()).then(|| format!("cairn build{}", targets(&wanted))))
-        .collect()
+    let mut commands = Vec::new();
+    if !again.is_empty() {
+        commands.push(format!("cairn build --no-cache{}", words(&again)));
+    }
+    if !wanted.is_empty() {
+        commands.push(format!("cairn build{}", targets(&wanted)));
+    }
+    commands
 }
 
 fn targets(subjects: &[&Subject]) -> String {
@@ -102,4 +107,25 @@ fn targets(subjects: &[&Subject]) -> String {
 
 fn words(subjects: &[&Subject]) -> String {
     subjects.iter().flat_map(|subject| [" ", subject.name.as_str()]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pending_root_is_signed_before_anything_changes_it_again() {
+        for (duties, for_ada, for_bob) in [
+            (&[Duty::RenewKey, Duty::SignRoot][..], Some("cairn policy sign --as ada"), None),
+            (&[Duty::ProposeRoot, Duty::RenewKey], Some("cairn key renew ada"), None),
+            (&[Duty::ProposeRoot], Some("cairn policy setup ada"), None),
+            (&[Duty::Join], Some("cairn policy setup ada"), Some("cairn policy setup bob")),
+            (&[Duty::Vote], None, None),
+        ] {
+            let mut agenda = Agenda::default();
+            duties.iter().for_each(|duty| agenda.add(*duty, "", vec!["ada".to_owned()]));
+            assert_eq!(agenda.root_command("ada").as_deref(), for_ada);
+            assert_eq!(agenda.root_command("bob").as_deref(), for_bob);
+        }
+    }
 }

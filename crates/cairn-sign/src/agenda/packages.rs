@@ -41,9 +41,9 @@ pub fn tasks(gate: &Gate, store: &Store, me: Option<&str>) -> Result<(Vec<Task>,
             .map_err(doing(format!("read the signatures of {}", subject.name)))?;
         let package = Package { judge, subject, found: &found, built: built_here(store, subject) };
         let is_outdated = package.is_outdated() || subject.needs.keys().any(|input| outdated.contains(input));
-        let needs = match subject.image.filter(|_| !is_outdated) {
-            Some(image) => package.needs(gate, image, me),
-            None => {
+        let needs = match subject.image {
+            Some(image) if !is_outdated => package.needs(gate, image, me),
+            _ => {
                 outdated.insert(&subject.name);
                 vec![need(Duty::Record, "new digests", package.active(Role::Maintainer), u32::MAX)]
             }
@@ -111,7 +111,9 @@ impl Package<'_> {
         let question =
             Question { named: self.judge.named.clone(), ..self.subject.question(image, self.judge.now) };
         let mut needs = Vec::new();
-        if let Some(me) = me.filter(|_| self.built.is_some_and(|built| built != image)) {
+        if let Some(me) = me
+            && self.built.is_some_and(|built| built != image)
+        {
             needs.extend(self.own_difference(&question, me));
         }
         if verdict.status() == Status::Disputed
@@ -178,15 +180,12 @@ impl Package<'_> {
         let group = self.judge.trust.policy.group(self.subject.name.group());
         let proposals = group.maintainers.saturating_sub(tally.maintainers.len() as u32);
         let reviews = group.reviewers.saturating_sub(tally.reviewers.len() as u32);
-        let [mut maintainers, mut reviewers] = [Role::Maintainer, Role::Reviewer].map(|role| {
+        let [maintainers, reviewers] = [Role::Maintainer, Role::Reviewer].map(|role| {
             let mut people = self.active(role);
             people.retain(|person| !tally.maintainers.contains(person) && !tally.reviewers.contains(person));
             people
         });
-        if reviewers.len() <= reviews as usize {
-            maintainers.retain(|person| !reviewers.contains(person));
-        }
-        reviewers.retain(|person| proposals == 0 || !maintainers.contains(person));
+        let [maintainers, reviewers] = divide(maintainers, proposals, reviewers, reviews);
         let needs = [
             need(Duty::Propose, "proposals", maintainers, proposals),
             need(Duty::Review, "reviews", reviewers, reviews),
@@ -240,5 +239,40 @@ impl Package<'_> {
         let people = able().filter(|person| !tally.votes.iter().any(|vote| vote.person == person.id));
         let text = if all.votes.len() < wanted { "votes" } else { "votes that podman can check" };
         Some(need(Duty::Vote, text, people.map(|person| person.id.clone()).collect(), missing as u32))
+    }
+}
+
+/// Whom to ask now for the missing proposals, and whom for the missing reviews. Nobody can give both.
+fn divide(
+    mut maintainers: Vec<String>,
+    proposals: u32,
+    mut reviewers: Vec<String>,
+    reviews: u32,
+) -> [Vec<String>; 2] {
+    let needs_every_reviewer = reviewers.len() <= reviews as usize;
+    if needs_every_reviewer {
+        maintainers.retain(|person| !reviewers.contains(person));
+    }
+    if proposals > 0 {
+        reviewers.retain(|person| !maintainers.contains(person));
+    }
+    [maintainers, reviewers]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_only_reviewer_is_never_asked_to_propose() {
+        let people = |names: &str| names.split_whitespace().map(str::to_owned).collect::<Vec<_>>();
+        for (proposals, reviewers, asked) in [
+            (1, "bob", ["ada", "bob"]),
+            (1, "ada bob", ["ada bob", ""]),
+            (1, "bob eve", ["ada bob", "eve"]),
+            (0, "bob eve", ["ada bob", "bob eve"]),
+        ] {
+            assert_eq!(divide(people("ada bob"), proposals, people(reviewers), 1), asked.map(people));
+        }
     }
 }

@@ -4,21 +4,22 @@
 //! must hold; [`super::sets`] says k of n people with that. An image that cairn refuses is
 //! rejected by its name, tag or digest, which go before the rule for its group.
 
-use super::{Export, Version, voters};
+use super::{Export, Version, indented, voters};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::json::Value;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_trust::people::Person;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 
 /// Where images are, and how their names become the signed ones.
-type Place<'a> = (&'a str, Value);
+type Namespace<'a> = (&'a str, Value);
 
 /// A keyring in the policy's words: the member that has it, and a path or the keys themselves.
 type Keys = (&'static str, String);
@@ -38,7 +39,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
         write_whole(&path, &export.keyring(set)?)?;
         Ok(("keyPath", path.to_string_lossy().into_owned()))
     })?;
-    write_whole(&dir.join("policy.json"), with_files.indented().as_bytes())?;
+    write_whole(&dir.join("policy.json"), indented(&with_files).as_bytes())?;
     // For other machines, which have no keyrings/.
     write_whole(&dir.join("policy-with-keys.json"), self_contained(export)?.as_bytes())?;
     let mut registries = "docker:\n".to_owned();
@@ -63,23 +64,17 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
 
 /// The policy with the keys inside.
 pub fn self_contained(export: &Export<'_>) -> Result<String> {
-    Ok(policy(export, &places(export)?, &|set| {
-        Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?)))
-    })?
-    .indented())
+    let keys = |set: &[&Person]| Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?)));
+    Ok(indented(&policy(export, &places(export)?, &keys)?))
 }
 
-fn places<'a>(export: &Export<'a>) -> Result<Vec<Place<'a>>> {
+fn places<'a>(export: &Export<'a>) -> Result<Vec<Namespace<'a>>> {
     let signed = plain(&export.trust.policy.repository, "trust/policy.toml: repository")?;
-    let mut places = vec![(signed, Value::object([("type", Value::from("matchRepository"))]))];
+    let mut places = vec![(signed, json!({"type": "matchRepository"}))];
     // The clients refuse a policy that names a place twice.
     let mirrors: BTreeSet<&str> = export.mirrors.iter().map(String::as_str).collect();
     for mirror in mirrors.into_iter().filter(|mirror| *mirror != signed) {
-        let identity = Value::object([
-            ("type", Value::from("remapIdentity")),
-            ("prefix", mirror.into()),
-            ("signedPrefix", signed.into()),
-        ]);
+        let identity = json!({"type": "remapIdentity", "prefix": mirror, "signedPrefix": signed});
         places.push((plain(mirror, "--mirror")?, identity));
     }
     Ok(places)
@@ -88,7 +83,7 @@ fn places<'a>(export: &Export<'a>) -> Result<Vec<Place<'a>>> {
 /// What clients may accept from these places; `keys` gives a keyring in the policy's words.
 fn policy(
     export: &Export<'_>,
-    places: &[Place<'_>],
+    places: &[Namespace<'_>],
     keys: &dyn Fn(&[&Person]) -> Result<Keys>,
 ) -> Result<Value> {
     let groups = groups(export);
@@ -102,28 +97,18 @@ fn policy(
         }
     }
     accepted.extend(with_retired_keys(export, &rejected)?);
-    let mut scopes = Vec::new();
+    let mut scopes = serde_json::Map::new();
     for (scope, keys) in accepted {
         for (place, identity) in places {
-            let signed = |(member, keys): &Keys| {
-                Value::object([
-                    ("type", Value::from("signedBy")),
-                    ("keyType", "GPGKeys".into()),
-                    (*member, keys.as_str().into()),
-                    ("signedIdentity", identity.clone()),
-                ])
-            };
-            scopes.push((format!("{place}/{scope}"), Value::Array(keys.iter().map(signed).collect())));
+            let signed = |(member, keys): &Keys| json!({"type": "signedBy", "keyType": "GPGKeys", *member: keys, "signedIdentity": identity});
+            scopes.insert(format!("{place}/{scope}"), keys.iter().map(signed).collect());
         }
     }
-    let reject = Value::Array(vec![Value::object([("type", Value::from("reject"))])]);
+    let reject = json!([{"type": "reject"}]);
     for scope in rejected {
         scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{scope}"), reject.clone())));
     }
-    Ok(Value::object([
-        ("default", reject),
-        ("transports", Value::object([("docker", Value::Object(scopes))])),
-    ]))
+    Ok(json!({"default": reject, "transports": {"docker": scopes}}))
 }
 
 fn groups<'a>(export: &Export<'a>) -> BTreeSet<&'a str> {
@@ -207,9 +192,15 @@ fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
 
 /// A path as a URL has it.
 fn url(path: &Path) -> String {
-    let plain = |b: u8| b.is_ascii_alphanumeric() || b"/._-+@~".contains(&b);
-    let letter = |b: &u8| if plain(*b) { char::from(*b).to_string() } else { format!("%{b:02X}") };
-    path.as_os_str().as_bytes().iter().map(letter).collect()
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'/')
+        .remove(b'.')
+        .remove(b'_')
+        .remove(b'-')
+        .remove(b'+')
+        .remove(b'@')
+        .remove(b'~');
+    percent_encode(path.as_os_str().as_bytes(), ESCAPED).to_string()
 }
 
 /// A keyring for every set of people of whom one must have signed.
@@ -237,4 +228,19 @@ fn write_lookaside(dir: &Path, version: &Version, paths: &BTreeSet<&str>) -> Res
         }
     }
     Ok(votes.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_name_or_path_can_add_a_line_to_podmans_settings() {
+        assert_eq!(url(Path::new("/a-b/c d#\né")), "/a-b/c%20d%23%0A%C3%A9");
+        for (name, is_plain) in
+            [("a.example:80/b", true), ("a/../b", false), ("a\nb", false), ("https://a", false)]
+        {
+            assert_eq!(plain(name, "").is_ok(), is_plain, "{name}");
+        }
+    }
 }

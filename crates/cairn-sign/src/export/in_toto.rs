@@ -11,17 +11,18 @@
 //! person signs for nobody. The layout is not signed here; who uses it signs it with a
 //! key of his own, having verified the tree.
 
-use super::{Export, openpgp, voters};
+use super::{Export, indented, openpgp, voters};
 use crate::in_toto::{DEFINITION, MANIFEST, STEP};
 use cairn_core::atomic::write_whole;
+use cairn_core::date;
 use cairn_core::failure::{Result, doing};
 use cairn_core::json::Value;
-use cairn_trust::date;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::envelope::parts::{Detached, KeyNumbers, detach, key_numbers};
 use cairn_trust::folder;
 use cairn_trust::people::Person;
 use cairn_trust::subject::Subject;
+use serde_json::json;
 
 /// A person's link, ready to be written.
 struct Link {
@@ -71,7 +72,7 @@ fn package(export: &Export<'_>, subject: &Subject, refused: bool) -> Result<usiz
         write_whole(&dir.join(format!("{STEP}.{:.8}.link", link.fingerprint)), link.text.as_bytes())?;
     }
     let layout = layout(keys, threshold, export.trust.root.expires);
-    write_whole(&dir.join("root.layout"), layout.indented().as_bytes())?;
+    write_whole(&dir.join("root.layout"), indented(&layout).as_bytes())?;
     Ok(links.len())
 }
 
@@ -86,11 +87,14 @@ fn link(export: &Export<'_>, subject: &Subject, person: &Person) -> Result<Optio
         let bytes = evidence.read(&format!("{folder}/{name}"), MAX_FILE).map_err(doing("read a link"))?;
         let (keyring, algorithms) = (&export.trust.keyring, &export.trust.policy.algorithms);
         let good = keyring.message(&bytes, algorithms).is_ok_and(|(signer, _)| signer == key.fingerprint);
+        if !good {
+            continue;
+        }
         let hash = |link: &Value, of: &str, name: &str| {
             Some(link.get(of)?.get(name)?.get("sha256")?.as_str()?.to_owned())
         };
         let about = |link: &Value| hash(link, "materials", DEFINITION) == Some(subject.definition.hex());
-        let Some(detached) = detach(&bytes).ok().filter(|_| good) else { continue };
+        let Ok(detached) = detach(&bytes) else { continue };
         if let Some(signed) = Value::parse(&detached.payload).ok().filter(about) {
             let image = hash(&signed, "products", MANIFEST);
             let fingerprint = key.fingerprint.clone();
@@ -117,57 +121,48 @@ fn metablock(signed: Value, fingerprint: &str, detached: &Detached) -> Value {
     Value::object([("signatures", Value::Array(vec![signature])), ("signed", signed)])
 }
 
-fn public_key(fingerprint: &str, numbers: KeyNumbers) -> Value {
+fn public_key(fingerprint: &str, numbers: KeyNumbers) -> serde_json::Value {
     let (kind, method, public) = match numbers {
-        KeyNumbers::Ed25519(q) => {
-            ("eddsa", "pgp+eddsa-ed25519", Value::object([("q", Value::from(hex(&q)))]))
-        }
-        KeyNumbers::Rsa(n, e) => {
-            ("rsa", "pgp+rsa-pkcsv1.5", Value::object([("e", Value::from(hex(&e))), ("n", hex(&n).into())]))
-        }
+        KeyNumbers::Ed25519(q) => ("eddsa", "pgp+eddsa-ed25519", json!({"q": hex(&q)})),
+        KeyNumbers::Rsa(n, e) => ("rsa", "pgp+rsa-pkcsv1.5", json!({"e": hex(&e), "n": hex(&n)})),
     };
-    Value::object([
-        ("hashes", Value::strings(["pgp+SHA2"])),
-        ("keyid", fingerprint.into()),
-        ("keyval", Value::object([("private", Value::from("")), ("public", public)])),
-        ("method", method.into()),
-        ("type", kind.into()),
-    ])
+    json!({
+        "hashes": ["pgp+SHA2"],
+        "keyid": fingerprint,
+        "keyval": {"private": "", "public": public},
+        "method": method,
+        "type": kind,
+    })
 }
 
-fn layout(keys: Vec<(String, Value)>, threshold: u32, expires: i64) -> Value {
-    let rules = |rules: &[&[&str]]| {
-        Value::Array(rules.iter().map(|rule| Value::strings(rule.iter().copied())).collect())
-    };
-    let step = Value::object([
-        ("_type", Value::from("step")),
-        ("expected_command", Value::Array(Vec::new())),
-        (
-            "expected_materials",
-            rules(&[&["REQUIRE", DEFINITION], &["ALLOW", DEFINITION], &["DISALLOW", "*"]]),
-        ),
-        ("expected_products", rules(&[&["REQUIRE", MANIFEST], &["ALLOW", MANIFEST], &["DISALLOW", "*"]])),
-        ("name", STEP.into()),
-        ("pubkeys", Value::strings(keys.iter().map(|(fingerprint, _)| fingerprint.clone()))),
-        ("threshold", Value::Number(i64::from(threshold))),
-    ]);
+fn layout(keys: Vec<(String, serde_json::Value)>, threshold: u32, expires: i64) -> serde_json::Value {
+    let keys = serde_json::Map::from_iter(keys);
+    let step = json!({
+        "_type": "step",
+        "expected_command": [],
+        "expected_materials": [["REQUIRE", DEFINITION], ["ALLOW", DEFINITION], ["DISALLOW", "*"]],
+        "expected_products": [["REQUIRE", MANIFEST], ["ALLOW", MANIFEST], ["DISALLOW", "*"]],
+        "name": STEP,
+        "pubkeys": Vec::from_iter(keys.keys()),
+        "threshold": threshold,
+    });
     let matched = ["MATCH", MANIFEST, "WITH", "PRODUCTS", "FROM", STEP];
-    let inspection = Value::object([
-        ("_type", Value::from("inspection")),
-        ("expected_materials", rules(&[&["REQUIRE", MANIFEST], &matched, &["DISALLOW", MANIFEST]])),
-        ("expected_products", rules(&[])),
-        ("name", "image".into()),
-        ("run", Value::strings(["true"])),
-    ]);
-    let signed = Value::object([
-        ("_type", Value::from("layout")),
-        ("expires", format!("{}T00:00:00Z", date::show(expires)).into()),
-        ("inspect", Value::Array(vec![inspection])),
-        ("keys", Value::object(keys)),
-        ("readme", "".into()),
-        ("steps", Value::Array(vec![step])),
-    ]);
-    Value::object([("signatures", Value::Array(Vec::new())), ("signed", signed)])
+    let inspection = json!({
+        "_type": "inspection",
+        "expected_materials": [["REQUIRE", MANIFEST], matched, ["DISALLOW", MANIFEST]],
+        "expected_products": [],
+        "name": "image",
+        "run": ["true"],
+    });
+    let signed = json!({
+        "_type": "layout",
+        "expires": format!("{}T00:00:00Z", date::show(expires)),
+        "inspect": [inspection],
+        "keys": keys,
+        "readme": "",
+        "steps": [step],
+    });
+    json!({"signatures": [], "signed": signed})
 }
 
 fn hex(bytes: &[u8]) -> String {

@@ -9,8 +9,8 @@
 
 use super::Export;
 use cairn_core::atomic::write_whole;
+use cairn_core::date;
 use cairn_core::failure::Result;
-use cairn_trust::date;
 use cairn_trust::envelope::SSH_NAMESPACE;
 use cairn_trust::people::KeyKind;
 

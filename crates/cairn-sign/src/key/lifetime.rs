@@ -3,16 +3,17 @@
 use super::{LIFETIME, last_day};
 use crate::gpg;
 use crate::policy::Proposal;
+use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
-use cairn_trust::date;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::folder::TrustFiles;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::quorum::CLOCK_SLACK;
 use cairn_trust::statement::Statement;
 use std::collections::BTreeSet;
+use toml_edit::{DocumentMut, Value, value};
 
 /// So many digests fit into one file below `trust/`.
 const KEPT_PER_FILE: usize = 14_000;
@@ -32,7 +33,7 @@ impl<'a> Keys<'a> {
             |key: &&Key| fingerprint.is_none_or(|given| given.eq_ignore_ascii_case(&key.fingerprint));
         let keys: Vec<&Key> = person.keys.iter().filter(is_meant).collect();
         if keys.is_empty() {
-            return Err(Failure::usage(format!("{} has no such key", person.id)).hint("cairn key list"));
+            return Err(Failure::usage(format!("{} has no such key", person.id)).suggest("key list"));
         }
         Ok(Keys { proposal, person, keys, files: proposal.files.clone() })
     }
@@ -45,15 +46,19 @@ impl<'a> Keys<'a> {
             .ok_or_else(|| Failure::usage(format!("{wanted} is not a date: write it as 2027-06-30")))?;
         let last = keys.iter().map(|key| key.not_after).max();
         for key in keys.into_iter().filter(|key| key.not_after.0 > now || Some(key.not_after) == last) {
-            let in_gpg = (key.kind == KeyKind::Openpgp).then(|| gpg::find(&key.fingerprint)).flatten();
+            let in_gpg = match key.kind {
+                KeyKind::Openpgp => gpg::find(&key.fingerprint),
+                KeyKind::Ssh => None,
+            };
             let day = last_day(wanted.clone(), in_gpg.as_ref(), output);
             if date::parse(&day) <= Some(key.not_after) {
-                let hint = match in_gpg.filter(|_| day != wanted) {
-                    Some(key) => format!(
+                let hint = match in_gpg {
+                    // gpg's own expiry date has cut the renewal short.
+                    Some(key) if day != wanted => format!(
                         "gpg --quick-set-expire {0} 2y && gpg --quick-set-expire {0} 2y '*'",
                         key.primary
                     ),
-                    None => "give a later date with --not-after".to_owned(),
+                    _ => "give a later date with --not-after".to_owned(),
                 };
                 return Err(Failure::failed(format!(
                     "{} already counts until {}",
@@ -62,7 +67,7 @@ impl<'a> Keys<'a> {
                 ))
                 .hint(hint));
             }
-            self.set_end(key, &day, None)?;
+            self.set_date(key, "not-after", &day)?;
             // podman reads the expiry date in the certificate.
             if let Some(in_gpg) = in_gpg.filter(gpg::Key::is_primary) {
                 self.files.0.insert(
@@ -82,7 +87,7 @@ impl<'a> Keys<'a> {
             for (part, lines) in (1..).zip(lines.chunks(KEPT_PER_FILE)) {
                 self.files.0.insert(key.kept_list(&self.person.id, part), lines.concat().into_bytes());
             }
-            self.set_end(key, &date::show(key.not_after.0), Some(self.proposal.now))?;
+            self.set_date(key, "revoked", &date::show(self.proposal.now))?;
         }
         Ok(self.files)
     }
@@ -93,7 +98,7 @@ impl<'a> Keys<'a> {
             let lists = format!("keys/{}/{}.", self.person.id, key.file);
             self.files.0.retain(|path, _| !(path.starts_with(&lists) && path.ends_with(".kept")));
             if key.revoked.is_none() {
-                self.set_end(key, &date::show(key.not_after.0), Some(self.proposal.now))?;
+                self.set_date(key, "revoked", &date::show(self.proposal.now))?;
             }
         }
         Ok(self.files)
@@ -106,7 +111,7 @@ impl<'a> Keys<'a> {
                 "this key of {} is already retired or revoked",
                 self.person.id
             ))
-            .hint("cairn status"));
+            .suggest("status"));
         }
         Ok(keys)
     }
@@ -120,7 +125,9 @@ impl<'a> Keys<'a> {
             let bytes = evidence.read(&path, MAX_FILE).map_err(doing("read the signatures"))?;
             let Ok(signed) = keyring.open(&bytes, &policy.algorithms, &path) else { continue };
             if signed.fingerprint == key.fingerprint {
-                kept.extend((latest_time(&signed.statement) <= now + CLOCK_SLACK).then_some(signed.digest));
+                if latest_time(&signed.statement) <= now + CLOCK_SLACK {
+                    kept.insert(signed.digest);
+                }
             } else if let Statement::Snapshot(snapshot) = &signed.statement {
                 let own = snapshot.objections.iter().filter(|named| named.person == self.person.id);
                 kept.extend(own.map(|named| named.statement));
@@ -129,48 +136,25 @@ impl<'a> Keys<'a> {
         Ok(kept)
     }
 
-    fn set_end(&mut self, key: &Key, not_after: &str, revoked: Option<i64>) -> Result<()> {
+    fn set_date(&mut self, key: &Key, field: &str, day: &str) -> Result<()> {
         let path = format!("keys/{}/person.toml", self.person.id);
         let index = self.person.keys.iter().position(|listed| listed == key).expect("it is one of them");
-        let revoked = revoked.map(date::show);
-        let is_right = |text: &String| {
-            let wanted = (date::parse(not_after), revoked.is_some());
-            Person::parse(&self.person.id, text).is_ok_and(|person| {
-                person
-                    .keys
-                    .get(index)
-                    .is_some_and(|key| (Some(key.not_after), key.revoked.is_some()) == wanted)
-            })
-        };
         let old = self.files.text(&path).map_err(doing("read trust/"))?;
-        let text = rewrites(old, &date::show(key.not_after.0), not_after, revoked.as_deref())
-            .find(is_right)
-            .ok_or_else(|| {
-                Failure::failed(format!("cannot edit trust/{path}"))
-                    .hint("write each date there as not-after = \"2027-06-30\"")
-            })?;
+        let text = with_date(old, index, field, day)
+            .ok_or_else(|| Failure::failed(format!("cannot edit trust/{path}")))?;
         self.files.0.insert(path, text.into_bytes());
         Ok(())
     }
 }
 
-/// The text with one occurrence of the quoted day `old` changed, for each occurrence and for both forms of TOML
-/// table. Parsing tells which is right, and comments and layout stay as they are.
-fn rewrites<'a>(
-    text: &'a str,
-    old: &'a str,
-    new: &'a str,
-    revoked: Option<&'a str>,
-) -> impl Iterator<Item = String> + 'a {
-    let places = text
-        .match_indices(old)
-        .filter_map(|(at, _)| Some((text.get(..at.checked_sub(1)?)?, text.get(at + old.len() + 1..)?)));
-    places.flat_map(move |(before, after)| {
-        ["\n", ", "].map(|separator| {
-            let revoked = revoked.map(|day| format!("{separator}revoked = \"{day}\"")).unwrap_or_default();
-            format!("{before}\"{new}\"{revoked}{after}")
-        })
-    })
+/// A `person.toml` with one date of one key set. Comments and layout stay as they are.
+fn with_date(text: &str, index: usize, field: &str, day: &str) -> Option<String> {
+    let mut document: DocumentMut = text.parse().ok()?;
+    let key = document.get_mut("key")?.get_mut(index)?.as_table_like_mut()?;
+    let date = key.entry(field).or_insert(value(day)).as_value_mut()?;
+    let old = std::mem::replace(date, Value::from(day));
+    *date.decor_mut() = old.decor().clone();
+    Some(document.to_string())
 }
 
 fn latest_time(statement: &Statement) -> i64 {
@@ -182,5 +166,24 @@ fn latest_time(statement: &Statement) -> i64 {
         Statement::Snapshot(said) => said.created,
         Statement::Set(entries) => entries.iter().map(latest_time).max().unwrap_or(i64::MAX),
         Statement::Root(_) => i64::MAX,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_chosen_key_changes_even_if_all_dates_are_equal() {
+        let tables = "[[key]]\nnot-after = 'old'\n[[key]]\nnot-after = 'old' # card\n";
+        let inline = "key = [{not-after = 'old'}, {not-after = 'old'}]\n";
+        for (text, field, edited) in [
+            (tables, "not-after", tables.replace("'old' #", "\"new\" #")),
+            (tables, "revoked", format!("{tables}revoked = \"new\"\n")),
+            (inline, "not-after", inline.replace("'old'}]", "\"new\"}]")),
+            (inline, "revoked", inline.replace("}]", ", revoked = \"new\" }]")),
+        ] {
+            assert_eq!(with_date(text, 1, field, "new"), Some(edited));
+        }
     }
 }

@@ -1,9 +1,9 @@
 //! What a root document changes, for the person who is about to sign it.
 
 use super::Proposal;
+use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::text::{count, visible_line};
-use cairn_trust::date;
 use cairn_trust::people::{Person, Role};
 use cairn_trust::statement::{Root, Statement};
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,8 +3,8 @@
 use super::Session;
 use crate::snapshot::Content;
 use cairn_core::atomic::write_whole;
+use cairn_core::date::{self, DAY};
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::date::{self, DAY};
 use cairn_trust::freshness::{Candidate, Stale};
 use cairn_trust::inputs;
 use cairn_trust::people::Role;
@@ -44,9 +44,8 @@ impl Session<'_> {
         for one in content.objections.iter().filter(is_new).filter(|one| one.withdrawn_image().is_some()) {
             self.output.note(&format!("{} is {}", one.statement, one.person));
         }
-        // Signing a complete snapshot again means renewing it, except on its first day.
         let is_open =
-            |one: &&Candidate| !one.is_complete || !self.renew && self.now - one.snapshot.created < DAY;
+            |one: &&Candidate| takes_signatures(one.is_complete, self.now - one.snapshot.created, self.renew);
         let (snapshot, mut signers) = match content.signed_as(judge).filter(is_open) {
             Some(one) => (one.snapshot.clone(), one.signers.clone()),
             None => {
@@ -123,5 +122,32 @@ impl Session<'_> {
             }
         }
         Ok(())
+    }
+}
+
+/// Whether a signer joins a snapshot with the same content, which is `age` seconds old, instead of starting the next.
+fn takes_signatures(is_complete: bool, age: i64, renew: bool) -> bool {
+    match (is_complete, renew) {
+        (false, _) => true,
+        (true, true) => false,
+        // Signing a complete snapshot again means renewing it, except on its first day.
+        (true, false) => age < DAY,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_late_signer_does_not_start_a_snapshot_that_everybody_must_sign_again() {
+        for (is_complete, age, renew, joins) in [
+            (false, 9 * DAY, true, true),
+            (true, DAY - 1, false, true),
+            (true, DAY, false, false),
+            (true, 0, true, false),
+        ] {
+            assert_eq!(takes_signatures(is_complete, age, renew), joins);
+        }
     }
 }

@@ -12,6 +12,7 @@ use cairn_core::layout;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_trust::folder;
+use cairn_trust::gate::Accept;
 use cairn_trust::inputs;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
@@ -38,7 +39,7 @@ impl Session<'_> {
                     "{} was not built here from its current definition",
                     subject.name
                 ))
-                .hint(format!("cairn build --no-cache {}", subject.name)));
+                .suggest(format!("build --no-cache {}", subject.name)));
             }
             return Ok(None);
         };
@@ -46,29 +47,34 @@ impl Session<'_> {
             self.output.note(&format!("{}: not signed, digests/ has no image for it yet", subject.name));
             return Ok(None);
         }
-        if self.signer.person.is_machine() && !self.is_reproduced(subject, &record, named)? {
-            return Ok(None);
+        match self.obstacle(subject, &record)? {
+            None => Ok(Some(record)),
+            Some(obstacle) if named => Err(obstacle),
+            Some(obstacle) => {
+                self.output.note(&format!("{}: not signed", obstacle.what));
+                Ok(None)
+            }
         }
-        if let Some(pin) =
-            self.gate.pins(&subject.name).iter().find(|pin| pin.verdict.status() > Status::Unsigned)
+    }
+
+    /// Why a local build must not be signed.
+    fn obstacle(&mut self, subject: &Subject, record: &BuildRecord) -> Result<Option<Failure>> {
+        let name = &subject.name;
+        // A machine looks at nothing: it vouches only for what it got twice.
+        if self.signer.person.is_machine()
+            && reproduce::reproduced(self.store, record).map_err(doing("read the build records"))?.is_none()
         {
-            let what =
-                format!("{} rests on {pin}, which is not trusted: {}", subject.name, pin.verdict.summary());
-            if named {
-                return Err(Failure::failed(what).hint("cairn pin    # moves to the current images"));
-            }
-            self.output.note(&format!("{what}: not signed"));
-            return Ok(None);
+            let what = format!("{name} was built here, but not reproduced");
+            return Ok(Some(Failure::failed(what).suggest(format!("reproduce {name}"))));
         }
-        if let Some(input) = self.unvouched_input(subject)? {
-            let what = format!("{} rests on {input}, which is neither trusted nor built here", subject.name);
-            if named {
-                return Err(Failure::failed(what).hint(format!("cairn build --no-cache {input}")));
-            }
-            self.output.note(&format!("{what}: not signed"));
-            return Ok(None);
+        if let Some(pin) = self.gate.pins(name).iter().find(|pin| pin.permit(Accept::Unsigned).is_err()) {
+            let what = format!("{name} rests on {pin}, which is not trusted: {}", pin.verdict.summary());
+            return Ok(Some(Failure::failed(what).suggest("pin    # moves to the current images")));
         }
-        Ok(Some(record))
+        Ok(self.unvouched_input(subject)?.map(|input| {
+            Failure::failed(format!("{name} rests on {input}, which is neither trusted nor built here"))
+                .suggest(format!("build --no-cache {input}"))
+        }))
     }
 
     /// A vote in the definition's own directory, after a dispute if the image differs.
@@ -81,20 +87,6 @@ impl Session<'_> {
             self.link(subject, &reproduction)?;
         }
         self.write(subject, "reproduction", &Statement::Reproduction(reproduction))
-    }
-
-    /// A machine looks at nothing: it vouches only for what it got twice.
-    fn is_reproduced(&self, subject: &Subject, record: &BuildRecord, named: bool) -> Result<bool> {
-        let known = reproduce::reproduced(self.store, record).map_err(doing("read the build records"))?;
-        if known.is_some() {
-            return Ok(true);
-        }
-        let what = format!("{} was built here, but not reproduced", subject.name);
-        if named {
-            return Err(Failure::failed(what).hint(format!("cairn reproduce {}", subject.name)));
-        }
-        self.output.note(&format!("{what}: not signed"));
-        Ok(false)
     }
 
     /// The record of a local build of this definition; never one of a downloaded image.
@@ -119,20 +111,14 @@ impl Session<'_> {
                     .map_err(doing("read the build records"))?;
                 Ok(record.is_some_and(|record| record.image == *image))
             };
-            let pins_are_sound = gate.pins(name).iter().all(|pin| pin.verdict.status() <= Status::Unsigned);
+            let pins_are_sound = gate.pins(name).iter().all(|pin| pin.permit(Accept::Unsigned).is_ok());
             let fault = if pins_are_sound && has(Origin::Built)? {
                 self.unvouched_input(input)?
             } else {
                 Some(name.clone())
             };
-            if fault.is_some() {
-                // An image that was trusted when it was pulled stays good while a new snapshot is signed.
-                let verdict = gate.verdict(name);
-                let is_sound =
-                    verdict.is_trusted() || has(Origin::Pulled)? && !verdict.status().is_rejected();
-                if !is_sound {
-                    return Ok(fault);
-                }
+            if fault.is_some() && !others_vouch(gate.verdict(name).status(), has(Origin::Pulled)?) {
+                return Ok(fault);
             }
             self.sound_inputs.insert((gate.platform(), name.clone()));
         }
@@ -206,5 +192,33 @@ impl Session<'_> {
     pub(super) fn link_path(&self, subject: &Subject) -> PathBuf {
         let folder = folder::signature_folder(&subject.name, &subject.definition);
         self.trust.evidence.path(&folder).join(self.signer.link_name())
+    }
+}
+
+/// Whether a vote may rest on an input that this machine cannot vouch for itself.
+fn others_vouch(status: Status, was_trusted_when_pulled: bool) -> bool {
+    match status {
+        Status::Trusted => true,
+        Status::Withdrawn | Status::Disputed => false,
+        // Such an image stays good while a new snapshot is signed.
+        Status::Replaced | Status::Unsigned | Status::Unvouched | Status::Refused => was_trusted_when_pulled,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_vote_rests_on_a_download_that_was_never_trusted_or_has_been_rejected_since() {
+        for (status, if_pulled, otherwise) in [
+            (Status::Trusted, true, true),
+            (Status::Unvouched, true, false),
+            (Status::Refused, true, false),
+            (Status::Withdrawn, false, false),
+            (Status::Disputed, false, false),
+        ] {
+            assert_eq!([true, false].map(|pulled| others_vouch(status, pulled)), [if_pulled, otherwise]);
+        }
     }
 }

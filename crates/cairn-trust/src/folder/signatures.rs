@@ -2,11 +2,11 @@
 
 use super::{Evidence, FolderError, Result, SETS, Trust, signature_folder, signature_limit};
 use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
-use crate::parallel;
 use crate::policy::Algorithms;
 use crate::quorum::Signed;
 use crate::statement::Statement;
 use cairn_core::digest::Digest;
+use cairn_core::parallel;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
@@ -85,7 +85,9 @@ impl Trust {
         let read = |(name, definition): &(&Name, &Digest)| {
             Some((signature_folder(name, definition), self.signatures(name, definition).ok()?))
         };
-        self.cache.preloaded.get_or_init(|| parallel::map(definitions, read).into_iter().flatten().collect());
+        self.cache.preloaded.get_or_init(|| {
+            parallel::map(definitions, parallel::cpus(), read).into_iter().flatten().collect()
+        });
     }
 
     /// The signatures in `snapshots/NUMBER`.
@@ -126,7 +128,7 @@ impl Trust {
             bytes.map(|bytes| self.keyring.open(&bytes, &self.policy.algorithms, &format!("sets/{name}")))
         };
         let mut sets = Sets::default();
-        for (name, opened) in names.iter().zip(parallel::map(&names, open)) {
+        for (name, opened) in names.iter().zip(parallel::map(&names, parallel::cpus(), open)) {
             match opened? {
                 Ok(Signed { statement: Statement::Set(entries), fingerprint, digest, source }) => {
                     for statement in entries {

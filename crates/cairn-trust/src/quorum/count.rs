@@ -2,9 +2,9 @@
 
 use super::objections::{Objection, Objections, Said};
 use super::{CLOCK_SLACK, Ignored, Question, Reason, Refusal, Rules, Signed, Tally, Verified, Vote};
-use crate::date::{self, DAY};
 use crate::people::{Key, Person, Role};
 use crate::statement::{Dispute, Reproducer, Reproduction, Statement};
+use cairn_core::date::{self, DAY};
 use cairn_core::digest::Digest;
 use cairn_core::layout;
 use std::cmp::Reverse;

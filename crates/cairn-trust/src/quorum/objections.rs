@@ -1,8 +1,8 @@
 //! Rule 2: who got something else, and what the roots settled.
 
 use super::Rules;
-use crate::date;
 use crate::statement::Settlement;
+use cairn_core::date;
 use cairn_core::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;

@@ -20,7 +20,7 @@ use std::sync::Arc;
 pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
     if args.outputs != Default::default() {
         return Err(Failure::usage("--tag and --output are for the whole build of an application")
-            .hint("cairn export NAME FILE"));
+            .suggest("export NAME FILE"));
     }
     let (stages, packages): (Vec<_>, Vec<_>) = args.names.iter().cloned().partition(|n| n.contains(':'));
     if !stages.is_empty() {
@@ -51,7 +51,7 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
         // What is finished needs no other machine.
         if let Some(address) = &args.remote
             && !args.update
-            && !engine.unfinished(&targets).map_err(|e| session::failure(&e))?.is_empty()
+            && !engine.unfinished(&targets)?.is_empty()
         {
             engine.workers =
                 Some(Arc::new(Farm::open(&remote::settings(address, args), engine.store.clone())?));
@@ -92,7 +92,7 @@ fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
                         Kind::Usage,
                         format!("--build-context {given}: expected NAME=OTHER, two packages"),
                     )
-                    .hint("cairn list    # every package")
+                    .suggest("list    # every package")
                 })?;
                 let name = session::find(&tree, name)?;
                 let other = match other.contains('@') {
@@ -226,7 +226,7 @@ fn plan(global: &Global, engine: &Engine, targets: &[Name], twins: bool, output:
 
 /// Builds all that does not need what fails.
 fn keep_going(engine: &mut Engine, targets: &[Name], output: Output) -> Result<Vec<Arc<Built>>> {
-    let attempt = engine.attempt(targets).map_err(|e| session::failure(&e))?;
+    let attempt = engine.attempt(targets)?;
     // Once more, with nothing left to do: now they are compared, or recorded.
     engine.options.no_cache = false;
     let built: Vec<Name> = attempt.built.iter().map(|built| built.record.name.clone()).collect();

@@ -101,10 +101,10 @@ fn last_build(global: &Global, text: &str) -> Result<Digest> {
     if global.application.is_some() && engine.finished(&name).is_ok_and(|built| built.is_none()) {
         engine.options.network ^= true;
     }
-    let built = engine.finished(&name).map_err(|e| session::failure(&e))?;
+    let built = engine.finished(&name)?;
     built.map(|built| built.record.image).ok_or_else(|| {
         Failure::failed(format!("{name} has not been built on this machine from its current definition"))
-            .hint(format!("cairn build {name}"))
+            .suggest(format!("build {name}"))
     })
 }
 
@@ -123,7 +123,7 @@ fn unpack(store: &Store, file: &Path) -> Result<Operand> {
     unpacked.map_err(|e| Failure::failed(format!("{} is not an image", file.display())).because(&e))?;
     let digest = only_manifest(&into.join("index.json")).ok_or_else(|| {
         Failure::failed(format!("{} is not an OCI layout with one image", file.display()))
-            .hint("cairn export NAME FILE writes one; so does skopeo copy … oci-archive:FILE")
+            .suggest("export NAME FILE writes one; so does skopeo copy … oci-archive:FILE")
     })?;
     let blobs = into.join("blobs/sha256");
     let image = read_image(&blobs, &digest)

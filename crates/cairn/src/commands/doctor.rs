@@ -6,6 +6,7 @@ use crate::output::Output;
 use crate::project::{self, Project};
 use crate::{session, sources};
 use cairn_build::drivers::Foreign;
+use cairn_core::hint::Scope;
 use cairn_core::json::Value;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::platform::Platform;
@@ -107,7 +108,7 @@ fn store(global: &Global) -> (Check, Option<TempDir>) {
         Ok((home, place)) => (home.display().to_string(), Some(place), None),
         Err(failure) => {
             let why = [failure.what].into_iter().chain(failure.causes).collect::<Vec<_>>().join(": ");
-            let fix = failure.hints.into_iter().next();
+            let fix = failure.hints.first().map(|hint| Scope::NATIVE.render(hint));
             (why, None, fix.or_else(|| Some("export CAIRN_HOME=DIR, one for each user".to_owned())))
         }
     };

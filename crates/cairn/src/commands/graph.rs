@@ -56,7 +56,7 @@ pub fn why(global: &Global, args: &Why, output: Output) -> Result<()> {
     let chain = graph::why(&tree, &by, &needed)
         .map_err(|e| Failure::failed("the packages cannot be ordered").because(&e))?;
     let Some(chain) = chain else {
-        return Err(Failure::failed(format!("{by} does not need {needed}")).hint(format!("cairn graph {by}")));
+        return Err(Failure::failed(format!("{by} does not need {needed}")).suggest(format!("graph {by}")));
     };
     if output.json {
         print_json(&Value::strings(chain.iter().map(Name::to_string)));

@@ -22,7 +22,7 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     let engine = session::engine(global, &How::default(), false, output)?;
     let tree = &engine.tree;
     let names = session::targets(tree, &args.packages)?;
-    let built = engine.finished_all(&names).map_err(|e| session::failure(&e))?;
+    let built = engine.finished_all(&names)?;
     let (mut problems, mut unseen, mut unbuilt) = (0, Vec::new(), Vec::new());
     let archives = SharedArchives::new(tree);
     let mirrors = crate::sources::mirrors(&Project::find(global)?)?;

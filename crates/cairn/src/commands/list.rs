@@ -29,7 +29,7 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
         names.iter().for_each(|name| println!("{name}"));
         return Ok(());
     }
-    let finished = engine.finished_all(&names).map_err(|e| session::failure(&e))?;
+    let finished = engine.finished_all(&names)?;
     let mut found = Vec::new();
     for name in &names {
         let listed =
@@ -101,7 +101,7 @@ pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
     let (left, tasks) = session::unfinished(global, &engine, std::slice::from_ref(&name), false)?;
     let listed = look(&engine, &name, left.is_empty())?;
     let bytes = bytes(&engine, &name)?;
-    let origin = engine.finished(&name).map_err(|e| session::failure(&e))?.map(|built| built.record.origin);
+    let origin = engine.finished(&name)?.map(|built| built.record.origin);
     let elsewhere = origin.filter(|origin| !origin.is_local());
     let listed = Listed { built: listed.built && elsewhere.is_none(), ..listed };
     let needs = listed.package.dependencies();
@@ -158,7 +158,7 @@ fn print_commands(package: &Package, config: &Config) {
 
 /// The size of the image, unpacked, if it was built.
 fn bytes(engine: &Engine, name: &Name) -> Result<Option<u64>> {
-    let Some(built) = engine.finished(name).map_err(|e| session::failure(&e))? else { return Ok(None) };
+    let Some(built) = engine.finished(name)? else { return Ok(None) };
     let image = layout::image(&engine.store, &built.record.image).map_err(doing(format!("read {name}")))?;
     Ok(Some(image.layers.iter().map(|layer| layer.size).sum()))
 }

@@ -37,8 +37,8 @@ pub fn run(global: &Global, args: &Log, output: Output) -> Result<()> {
     };
     if stage.is_some() {
         return Err(Failure::usage("logs are kept for whole packages")
-            .hint(format!("cairn log {name} --all"))
-            .hint(format!("cairn log {name}:{} --times", stage.unwrap_or_default())));
+            .suggest(format!("log {name} --all"))
+            .suggest(format!("log {name}:{} --times", stage.unwrap_or_default())));
     }
     let kept_as = global.application.as_ref().map_or(global.platform.variant_of(&name), |chosen| {
         cairn_core::tree::application::log_name(&chosen.dir)
@@ -78,7 +78,7 @@ fn none(name: &Name, tree: Option<&Tree>) -> Failure {
         return Failure::failed(format!("{name} has no logs: it has no RUN line that could print something"));
     }
     Failure::failed(format!("{name} has no logs: none of its RUN lines has run on this machine"))
-        .hint(format!("cairn build {name}"))
+        .suggest(format!("build {name}"))
 }
 
 /// What a step printed so far, its heading printed.

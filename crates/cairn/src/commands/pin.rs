@@ -53,7 +53,7 @@ fn report(outcome: &Outcome<'_>, check: bool, output: Output) -> Result<()> {
     match outcome.changes.len() {
         0 => output.note("The pins are current"),
         stale if check => {
-            return Err(Failure::new(Kind::Differs, count(stale, "stale pin")).hint("cairn pin"));
+            return Err(Failure::new(Kind::Differs, count(stale, "stale pin")).suggest("pin"));
         }
         changes => output
             .note(&format!("Made {}. Commit the file together with {SETTINGS}", count(changes, "change"))),
@@ -71,7 +71,7 @@ pub fn compose(global: &Global, args: &Compose, output: Output) -> Result<()> {
     let catalogue = catalogues(global, &from, &args.site, &settings, &|_| false)?.swap_remove(0);
     let find = |text: &String| {
         let missing =
-            || Failure::usage(format!("{} has no package {text}", catalogue.address)).hint("cairn list");
+            || Failure::usage(format!("{} has no package {text}", catalogue.address)).suggest("list");
         names::among(catalogue.images.keys(), text)?.ok_or_else(missing)
     };
     let names: Vec<_> = args.names.iter().map(find).collect::<Result<_>>()?;

@@ -90,7 +90,7 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     }
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
         .hint("the lines above show the file, the bytes and the likely cause")
-        .hint("cairn reproduce --same clock NAME    # try each condition to find the cause"))
+        .suggest("reproduce --same clock NAME    # try each condition to find the cause"))
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.

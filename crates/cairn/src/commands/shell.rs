@@ -19,7 +19,7 @@ pub fn run(global: &Global, args: &Shell, output: Output) -> Result<ExitCode> {
     let view = session::watch(&mut engine, &Project::find(global)?, output);
     let (name, stage) = session::find_stage(&engine.tree, &args.stage)?;
     session::provide_images(global, &engine, std::slice::from_ref(&name), false, output)?;
-    let shell = engine.shell(&name, stage).map_err(|e| session::failure(&e))?;
+    let shell = engine.shell(&name, stage)?;
     // From here on the terminal is the shell's.
     view.end();
     if let Some(error) = &shell.failed {
@@ -27,7 +27,7 @@ pub fn run(global: &Global, args: &Shell, output: Output) -> Result<ExitCode> {
             "{error}\nYou see the files as they were before the failed step. Changes are discarded on exit."
         ));
     }
-    let end = shell.open(&args.command, streams).map_err(|e| session::failure(&e))?;
+    let end = shell.open(&args.command, streams)?;
     Ok(match end.status {
         Status::Exit(code) => ExitCode::from(u8::try_from(code).unwrap_or(1)),
         _ => ExitCode::FAILURE,
@@ -42,7 +42,7 @@ fn streams(args: &Shell) -> Result<Streams> {
     }
     if args.command.is_empty() {
         return Err(Failure::usage("cairn shell needs a terminal")
-            .hint(format!("cairn shell {} -- PROGRAM    # runs one command", args.stage)));
+            .suggest(format!("shell {} -- PROGRAM    # runs one command", args.stage)));
     }
     let output = io::stdout().as_fd().try_clone_to_owned().map_err(doing("use standard output"))?;
     Ok(Streams::Output(output.into()))

@@ -28,7 +28,7 @@ pub fn check(args: &Build) -> Result<()> {
 pub fn build(engine: &Engine, stages: &[String], output: Output) -> Result<()> {
     for text in stages {
         let (name, stage) = session::find_stage(&engine.tree, text)?;
-        let part = engine.build_stage(&name, stage.unwrap_or_default()).map_err(|e| session::failure(&e))?;
+        let part = engine.build_stage(&name, stage.unwrap_or_default())?;
         let cached = part.steps.iter().filter(|step| step.cached).count();
         let (steps, label) = (part.steps.len(), format!("{}:{}", part.name, part.stage));
         if output.json {
@@ -45,11 +45,11 @@ pub fn times(global: &Global, text: &str, output: Output) -> Result<()> {
     let mut engine = session::engine(global, &How::default(), false, output)?;
     engine.progress = Arc::new(Silent);
     let (name, stage) = session::find_stage(&engine.tree, text)?;
-    let part = engine.look(&name, stage).map_err(|e| session::failure(&e))?;
+    let part = engine.look(&name, stage)?;
     if part.steps.iter().all(|step| step.seconds.is_none()) {
         return Err(Failure::failed(format!("no step of {text} has run on this machine"))
-            .hint(format!("cairn build {text}"))
-            .hint(format!("cairn build --no-cache {text}    # if it is built and gc forgot its steps")));
+            .suggest(format!("build {text}"))
+            .suggest(format!("build --no-cache {text}    # if it is built and gc forgot its steps")));
     }
     if output.json {
         part.steps.iter().for_each(|step| print_json(&one(step)));

@@ -33,7 +33,7 @@ pub fn fsck(global: &Global, args: &Fsck, output: Output) -> Result<()> {
         output.note(&format!("Deleted {damaged}"));
     } else {
         return Err(Failure::failed(format!("{damaged} in {}", store.home().display()))
-            .hint("cairn fsck --delete    # what is needed is fetched or built again"));
+            .suggest("fsck --delete    # what is needed is fetched or built again"));
     }
     Ok(())
 }

@@ -56,7 +56,7 @@ pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
     }
     tests.iter().try_for_each(|test| session::known(&engine.tree, test))?;
     session::try_fetch(global, &engine, &tests, args.how.offline, output)?;
-    let attempt = engine.attempt(&tests).map_err(|e| session::failure(&e))?;
+    let attempt = engine.attempt(&tests)?;
     let mut wrong = Vec::new();
     for one in &wanted {
         let outcome = outcome(&engine, one, &attempt);
@@ -71,7 +71,7 @@ pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
     let Some(Wanted { package, test, file }) = wrong.first() else { return Ok(()) };
     let failure = Failure::failed(format!("{} of {} tests did not pass", wrong.len(), wanted.len()));
     Err(if exists(&engine, test) {
-        failure.hint(format!("cairn log {test}   or   cairn shell {test}"))
+        failure.suggest(format!("log {test}   or   cairn shell {test}"))
     } else {
         failure.hint(format!("write packages/{package}/{file}: docs/packaging.md has an example"))
     })

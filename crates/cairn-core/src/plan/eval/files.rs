@@ -14,6 +14,8 @@ use crate::plan::state::State;
 use crate::plan::{
     Account, Copy, CopyFrom, DEBIAN_MIRROR, Fetch, InlineFile, Mkdir, Mode, Op, Registry, SourceUrl,
 };
+use crate::url::{Address, is_http};
+use percent_encoding::percent_decode_str;
 
 /// The parts of `COPY` and `ADD` with all variables replaced.
 struct Expanded {
@@ -276,8 +278,7 @@ fn fetch(
 const MIRROR_PREFIX: &str = "${DEBIAN_MIRROR}";
 
 fn is_remote(source: &str) -> bool {
-    let schemes = ["http://", "https://", MIRROR_PREFIX];
-    schemes.iter().any(|scheme| source.starts_with(scheme)) || Registry::split(source).is_some()
+    is_http(source) || source.starts_with(MIRROR_PREFIX) || Registry::split(source).is_some()
 }
 
 /// Sources that BuildKit would clone.
@@ -314,12 +315,13 @@ impl FromStr for SourceUrl {
             registry.entry(path)?;
             return Ok(Self::Registry { registry, path: path.to_owned() });
         }
-        let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
-        let host = rest.unwrap_or_default().split(['/', '?', '#']).next().unwrap_or_default();
-        if host.is_empty() || !text.bytes().all(|c| c.is_ascii_graphic()) {
+        let path = text.split(['?', '#']).next().unwrap_or_default();
+        if !is_http(path)
+            || Address::split(path).authority.is_empty()
+            || !text.bytes().all(|c| c.is_ascii_graphic())
+        {
             return Err("https://HOST/PATH, other characters written as %XX");
         }
-        let path = text.split(['?', '#']).next().unwrap_or_default();
         if path.ends_with(".git") {
             return Err("an archive: Git repositories are not supported");
         }
@@ -334,8 +336,7 @@ impl SourceUrl {
             Self::Debian { path } | Self::Registry { path, .. } => path.as_str(),
             Self::Http(url) => {
                 let path = url.split(['?', '#']).next().unwrap_or_default();
-                let behind_scheme = path.split_once("://").map_or("", |(_, rest)| rest);
-                behind_scheme.split_once('/').map_or("", |(_, path)| path)
+                Address::split(path).path
             }
         };
         const UNNAMED: &str = "__unnamed__";
@@ -347,18 +348,14 @@ impl SourceUrl {
     }
 }
 
+/// `None` for a malformed escape, which BuildKit refuses too.
 fn percent_decode(text: &str) -> Option<String> {
-    let mut out = Vec::with_capacity(text.len());
-    let mut bytes = text.bytes();
-    while let Some(byte) = bytes.next() {
-        if byte != b'%' {
-            out.push(byte);
-            continue;
-        }
-        let mut digit = || char::from(bytes.next()?).to_digit(16);
-        out.push((digit()? * 16 + digit()?) as u8);
+    let is_escape = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
+    let decoded = percent_decode_str(text).decode_utf8().ok()?;
+    if decoded.contains('\0') || !text.split('%').skip(1).all(is_escape) {
+        return None;
     }
-    String::from_utf8(out).ok().filter(|path| !path.contains('\0'))
+    Some(decoded.into_owned())
 }
 
 /// `/parent/./what/is/kept`.

@@ -9,6 +9,7 @@ use crate::project::{self, Project};
 use crate::{names, session};
 use cairn_app::publishers::Download;
 use cairn_core::digest::Digest;
+use cairn_core::reference::{Reference, url};
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use cairn_core::{layout, text};
@@ -16,7 +17,6 @@ use cairn_fetch::image::{evidence, registry};
 use cairn_trust::folder::{Evidence, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::publisher::Publisher;
-use cairn_trust::reference::{Reference, url};
 use std::path::Path;
 
 pub struct Authority {

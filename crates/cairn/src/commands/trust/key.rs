@@ -5,10 +5,10 @@ use crate::args::{Global, KeyAdd, KeyCommand, KeysOf};
 use crate::error::Result;
 use crate::output::Output;
 use crate::project::Project;
+use cairn_core::date;
 use cairn_core::json::Value;
 use cairn_sign::key::lifetime::Keys;
 use cairn_sign::key::{Addition, NewKey, Owner};
-use cairn_trust::date;
 use cairn_trust::folder::TrustFiles;
 use cairn_trust::policy::Algorithms;
 

@@ -6,9 +6,9 @@ use crate::args::{Global, PolicyCommand};
 use crate::error::Result;
 use crate::output::Output;
 use crate::project::Project;
+use cairn_core::date;
 use cairn_core::text::visible_line;
 use cairn_sign::export;
-use cairn_trust::date;
 use cairn_trust::{expiry, freshness};
 
 pub fn run(global: &Global, command: &PolicyCommand, output: Output) -> Result<()> {

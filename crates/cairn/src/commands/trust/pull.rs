@@ -7,16 +7,15 @@ use crate::args::{Global, Pull};
 use crate::error::{Failure, Kind, Result, doing, printing};
 use crate::output::{Output, count, print_json, size};
 use crate::project;
-use crate::session;
 use cairn_build::engine::pulled::stand_alone;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::layout;
+use cairn_core::reference::Reference;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use cairn_trust::gate::{Accept, Permit};
-use cairn_trust::reference::Reference;
 use std::fs::{self, File};
 use std::io::{self, BufWriter};
 use std::path::Path;
@@ -79,7 +78,7 @@ fn take(
     let (name, verdict, started) = (&permit.subject().name, permit.verdict(), Instant::now());
     let (record, bytes) = receive(store, permit, places, output)?;
     if let Some(tree) = tree {
-        stand_alone(store, tree, &[&record]).map_err(|e| session::failure(&e))?;
+        stand_alone(store, tree, &[&record])?;
     }
     store.sync().map_err(doing("write to the store"))?;
     let own = BuildRecord::load(store, Origin::Built, &record.definition).map_err(doing("read the store"))?;
@@ -131,7 +130,7 @@ fn permit<'a>(
             "{name} cannot be pulled: digests/ does not say which image is right"
         ))
         .cause(gate.verdict(name).summary())
-        .hint(format!("cairn build {name}")));
+        .suggest(format!("build {name}")));
     }
     let permit = gate
         .permit(name, Accept::Unvouched)

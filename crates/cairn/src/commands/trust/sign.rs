@@ -6,6 +6,7 @@ use crate::args::{self, Global, Sign, SignWhat, Withdraw};
 use crate::error::{Failure, Result};
 use crate::names;
 use crate::output::{Output, count};
+use cairn_core::reference::Reference;
 use cairn_core::text::visible_line;
 use cairn_sign::session::Session;
 use cairn_sign::signer::Signer;
@@ -13,7 +14,6 @@ use cairn_sign::snapshot;
 use cairn_trust::folder::Trust;
 use cairn_trust::near_miss;
 use cairn_trust::people::Person;
-use cairn_trust::reference::Reference;
 use cairn_trust::subject::{self, Subject};
 
 pub fn run(global: &Global, args: &Sign, output: Output) -> Result<()> {
@@ -114,7 +114,7 @@ fn with_session(
 fn sign_sets(session: &mut Session<'_>, what: &SignWhat, votes: bool) -> Result<()> {
     if what.settle.is_some() {
         return Err(
-            Failure::usage("name the package that this is about").hint("cairn sign --settle DIGEST NAME")
+            Failure::usage("name the package that this is about").suggest("sign --settle DIGEST NAME")
         );
     }
     if what.propose {
@@ -123,7 +123,7 @@ fn sign_sets(session: &mut Session<'_>, what: &SignWhat, votes: bool) -> Result<
     if what.review && session.review_all()? > 0 && session.written == 0 {
         let me = &session.signer.person.id;
         return Err(Failure::usage("cairn review has shown nothing that you could sign")
-            .hint(format!("cairn review --as {me}")));
+            .suggest(format!("review --as {me}")));
     }
     if votes && session.vote_all()? == 0 && session.written == 0 {
         return Err(nothing_built());
@@ -147,12 +147,12 @@ fn sign_one(session: &mut Session<'_>, subject: &Subject, what: &SignWhat, votes
 fn nothing_built() -> Failure {
     Failure::failed("there is nothing to sign")
         .cause("no package with a recorded digest was built on this machine from its current definition")
-        .hint("cairn reproduce   or   cairn build --no-cache NAME")
+        .suggest("reproduce   or   cairn build --no-cache NAME")
 }
 
 pub fn person<'a>(trust: &'a Trust, id: &str) -> Result<&'a Person> {
     trust
         .people
         .get(id)
-        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")).hint("cairn key list"))
+        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")).suggest("key list"))
 }

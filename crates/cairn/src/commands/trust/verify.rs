@@ -6,14 +6,15 @@ use super::warn_of_expiry;
 use crate::args::{Global, Verify};
 use crate::error::{Failure, Kind, Result};
 use crate::output::{Output, print_json};
+use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
+use cairn_core::reference::Reference;
 use cairn_core::text::visible_line;
 use cairn_core::tree::Name;
 use cairn_trust::quorum::Tally;
-use cairn_trust::reference::Reference;
 use cairn_trust::verdict::{Status, Verdict};
-use cairn_trust::{date, near_miss, subject};
+use cairn_trust::{near_miss, subject};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -69,7 +70,7 @@ pub fn run(global: &Global, args: &Verify, output: Output) -> Result<()> {
     }
     let most = if output.json { usize::MAX } else { MOST_IN_FULL };
     Err(Failure::new(Kind::Untrusted, format!("not trusted: {}", abridge(&refused, most)))
-        .hint("cairn status    # in the team's clone, says what is due and from whom"))
+        .suggest("status    # in the team's clone, says what is due and from whom"))
 }
 
 /// The images at fault come first, the worst of them before the others.
@@ -110,7 +111,7 @@ fn wanted(authority: &Authority, images: &[Reference]) -> Result<Vec<(Name, Opti
     if images.is_empty() {
         if gate.recorded().is_empty() {
             return Err(match authority.tree {
-                Some(_) => Failure::failed("digests/ records no image").hint("cairn build --update"),
+                Some(_) => Failure::failed("digests/ records no image").suggest("build --update"),
                 None => Failure::new(Kind::Untrusted, "the publisher has no snapshot that lists an image"),
             });
         }

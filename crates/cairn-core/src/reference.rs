@@ -1,8 +1,9 @@
 //! An image as people write it: `[SCHEME://][HOST/PATH/]NAME[:TAG][@DIGEST]`.
 
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
-use cairn_core::tree::Name;
+use crate::digest::Digest;
+use crate::failure::{Failure, Result};
+use crate::name::Name;
+use crate::url::{Address, is_url};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Reference {
@@ -17,19 +18,22 @@ impl Reference {
         let text = text.strip_prefix("docker://").unwrap_or(text);
         let (front, last) = text.split_at(text.rfind('/').map_or(0, |at| at + 1));
         let (last, digest) = last.split_once('@').map_or((last, None), |(name, digest)| (name, Some(digest)));
-        let (last, tag) =
-            last.split_once(':').map_or((last, None), |(name, tag)| (name, Some(tag.to_owned())));
+        let (last, tag) = split_tag(last);
         let parse =
             |digest: &str| digest.parse().map_err(|error| Failure::usage(format!("{digest}: {error}")));
-        Ok(Reference { repository: format!("{front}{last}"), tag, digest: digest.map(parse).transpose()? })
+        Ok(Reference {
+            repository: format!("{front}{last}"),
+            tag: tag.map(str::to_owned),
+            digest: digest.map(parse).transpose()?,
+        })
     }
 
-    /// `[SCHEME://]HOST`, if it begins with one. As for Docker, a host has a dot or a port, or is `localhost`.
+    /// `[SCHEME://]HOST`, if it begins with one.
     pub fn host(&self) -> Option<&str> {
-        let start = self.repository.find("://").map_or(0, |at| at + 3);
-        let host = &self.repository[..start + self.repository[start..].find('/')?];
-        let is_path = host.starts_with('.') || std::path::Path::new(host).join("packages").is_dir();
-        (!is_path && (host.contains(['.', ':']) || host == "localhost")).then_some(host)
+        let path = Address::split(&self.repository).path;
+        let host = self.repository.strip_suffix(path)?;
+        let is_directory = host.starts_with('.') || std::path::Path::new(host).join("packages").is_dir();
+        if path.is_empty() || is_directory || !is_host(host) { None } else { Some(host) }
     }
 
     /// Each way to split it into a publisher's address and a package: as `GROUP/NAME`, and as `GROUP-NAME`.
@@ -58,10 +62,24 @@ pub fn url(address: &str) -> String {
     let is_loopback = host == "localhost"
         || address.starts_with("[::1]")
         || host.parse::<std::net::Ipv4Addr>().is_ok_and(|ip| ip.is_loopback());
-    match address.contains("://") {
+    match is_url(address) {
         true => address.to_owned(),
         false => format!("{}://{address}", if is_loopback { "http" } else { "https" }),
     }
+}
+
+/// Splits `REPOSITORY[:TAG]`. A host's port is not a tag.
+pub fn split_tag(name: &str) -> (&str, Option<&str>) {
+    let last = name.rfind('/').map_or(0, |at| at + 1);
+    match name[last..].split_once(':') {
+        Some((base, tag)) => (&name[..last + base.len()], Some(tag)),
+        None => (name, None),
+    }
+}
+
+/// Whether the first part of a name is a host. As for Docker, a host has a dot or a port, or is `localhost`.
+pub fn is_host(first: &str) -> bool {
+    first == "localhost" || first.contains(['.', ':'])
 }
 
 #[cfg(test)]
@@ -81,5 +99,12 @@ mod tests {
             [url("127.0.0.1:80/"), url("127.a.example")],
             ["http://127.0.0.1:80", "https://127.a.example"]
         );
+    }
+
+    #[test]
+    fn a_port_is_not_a_tag() {
+        assert_eq!(split_tag("a:80/b"), ("a:80/b", None));
+        assert_eq!(split_tag("a:80/b:1"), ("a:80/b", Some("1")));
+        assert_eq!(split_tag("b:1"), ("b", Some("1")));
     }
 }

@@ -1,0 +1,133 @@
+//! The only place where a verdict becomes a permission.
+
+use super::Gate;
+use crate::pins::Pin;
+use crate::subject::Subject;
+use crate::verdict::{Status, Verdict};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::tree::Name;
+use std::rc::Rc;
+
+/// What a command accepts. None accepts an objection, an expired snapshot or a rollback.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Accept {
+    Trusted,
+    /// Also the images of a tree or publisher without signers.
+    Unsigned,
+    /// Also images that only lack signatures.
+    Unvouched,
+}
+
+/// How an image was asked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lookup {
+    /// As the current image of a package.
+    ByName,
+    ByDigest,
+}
+
+impl Accept {
+    fn admits(self, status: Status, lookup: Lookup) -> bool {
+        match status {
+            Status::Trusted => true,
+            // A new release must not break the builds that pin the one before.
+            Status::Replaced => lookup == Lookup::ByDigest,
+            Status::Unsigned => self != Accept::Trusted,
+            Status::Unvouched => self == Accept::Unvouched,
+            Status::Refused | Status::Withdrawn | Status::Disputed => false,
+        }
+    }
+}
+
+/// Proof that an image passed the gate: the recorded image of a [`Subject`], or that of a [`Pin`].
+#[derive(Debug)]
+pub struct Permit<'a, S = Subject> {
+    subject: &'a S,
+    image: Digest,
+    verdict: Rc<Verdict>,
+}
+
+impl<S> Permit<'_, S> {
+    pub fn subject(&self) -> &S {
+        self.subject
+    }
+
+    pub fn image(&self) -> Digest {
+        self.image
+    }
+
+    pub fn verdict(&self) -> &Verdict {
+        &self.verdict
+    }
+}
+
+impl Gate {
+    /// Lets the recorded image of a package pass, or gives every reason why not.
+    pub fn permit(&self, name: &Name, accept: Accept) -> Result<Permit<'_>> {
+        let verdict = self.verdict(name);
+        match self.subject(name).zip(self.recorded.get(name)) {
+            Some((subject, &image)) if accept.admits(verdict.status(), Lookup::ByName) => {
+                Ok(Permit { subject, image, verdict })
+            }
+            _ => {
+                let failure = Failure::new(Kind::Untrusted, format!("{name} is not trusted"));
+                Err(verdict.reasons.iter().chain(&verdict.ignored).fold(failure, Failure::cause))
+            }
+        }
+    }
+
+    /// Judges `name@digest` as an image of `package`. Nobody signs an index, so for a digest that is refused,
+    /// `in_index` is asked for the image that an index with that digest has for this gate's platform.
+    pub fn judge_pin(
+        &self,
+        package: &Name,
+        name: &str,
+        digest: Digest,
+        in_index: impl FnOnce() -> Option<Digest>,
+    ) -> Pin {
+        let mut verdict = self.verdict_on(package, digest);
+        if verdict.status() == Status::Refused
+            && let Some(image) = in_index()
+        {
+            verdict = self.verdict_on(package, image);
+        }
+        Pin { name: name.to_owned(), digest, verdict }
+    }
+}
+
+impl Pin {
+    /// Lets the pinned image pass, or says why not.
+    pub fn permit(&self, accept: Accept) -> Result<Permit<'_, Pin>> {
+        let status = self.verdict.status();
+        if !accept.admits(status, Lookup::ByDigest) {
+            let failure = Failure::new(Kind::Untrusted, format!("{self} is {}", status.name()));
+            return Err(failure.cause(self.verdict.summary()));
+        }
+        Ok(Permit { subject: self, image: self.digest, verdict: self.verdict.clone() })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_option_lets_a_rejected_image_pass_by_name_or_as_a_pin() {
+        let all = [Accept::Trusted, Accept::Unsigned, Accept::Unvouched];
+        for (status, by_name, as_pin) in [
+            (Status::Trusted, [true; 3], [true; 3]),
+            (Status::Replaced, [false; 3], [true; 3]),
+            (Status::Unsigned, [false, true, true], [false, true, true]),
+            (Status::Unvouched, [false, false, true], [false, false, true]),
+            (Status::Refused, [false; 3], [false; 3]),
+            (Status::Withdrawn, [false; 3], [false; 3]),
+            (Status::Disputed, [false; 3], [false; 3]),
+        ] {
+            let pin =
+                Pin { name: "a".into(), digest: Digest::of(b""), verdict: Verdict::new(status, []).into() };
+            assert_eq!(all.map(|accept| accept.admits(status, Lookup::ByName)), by_name, "{status:?}");
+            assert_eq!(all.map(|accept| pin.permit(accept).is_ok()), as_pin, "{status:?}");
+        }
+    }
+}
