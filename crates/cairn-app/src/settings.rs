@@ -7,7 +7,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text;
-use cairn_core::tree::application::SETTINGS;
+use cairn_core::tree::application::{SETTINGS, is_tree};
 use cairn_core::tree::{Tree, read_text};
 use cairn_trust::pins;
 use toml_edit::{DocumentMut, Item, Key, Table};
@@ -36,6 +36,28 @@ impl Settings {
     pub fn read(dir: &Path) -> Result<Settings> {
         let text = read_text(dir, SETTINGS).map_err(doing(format!("read {SETTINGS}")))?;
         Settings::parse(dir.join(SETTINGS), text.unwrap_or_default())
+    }
+
+    /// The settings that record the publishers of a Dockerfile's pins.
+    pub fn for_dockerfile(file: &Path) -> Result<Settings> {
+        let file = std::path::absolute(file).map_err(doing("find the file"))?;
+        let dir = file.parent().unwrap_or(&file);
+        // A package has those of its tree.
+        if let Some(root) = dir.ancestors().nth(3)
+            && dir.starts_with(root.join("packages"))
+            && is_tree(root)
+        {
+            return Settings::read(root);
+        }
+        // The application in the current directory may name this file as its own.
+        if let Ok(here) = std::env::current_dir()
+            && let Ok(settings) = Settings::read(&here)
+            && settings.file.as_ref().is_some_and(|own| here.join(own) == file)
+        {
+            return Ok(settings);
+        }
+        // A build reads those beside the file, whatever its context is.
+        Settings::read(dir)
     }
 
     /// Adds the publishers that are recorded beside a Dockerfile outside the top of its context.

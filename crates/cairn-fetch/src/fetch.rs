@@ -40,7 +40,7 @@ use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 pub use clients::cargo::{DEFAULT_SOURCE, resolve as resolve_crates};
 pub use clients::{client, has_client, is_program};
@@ -75,7 +75,7 @@ pub struct Fetcher {
     /// The package tree, whose history has the sources below `${TREE_MIRROR}`.
     pub tree: PathBuf,
     /// Hears once that downloads are going to be slow.
-    pub report: Option<Box<dyn Report + Send + Sync>>,
+    pub report: Option<Arc<dyn Report + Send + Sync>>,
     reported: OnceLock<()>,
     apt_hosts: hosts::Hosts,
     /// Where cargo's registry keeps its crates.

@@ -28,21 +28,18 @@ pub struct Finding {
     pub hint: String,
     /// As a person reads it.
     pub shown: String,
+    /// A package passes `lint` in spite of it.
+    pub is_warning: bool,
 }
 
 /// Rules that are newer than a released version. A tree that passed then must still pass, so these only warn.
-const WARNINGS: [&str; 1] = ["second-place"];
+const WARNINGS: [&str; 5] = ["library", "loader", "overwrite", "second-place", "shared-archive"];
 
 impl Finding {
-    /// Whether `lint` passes in spite of it.
-    pub fn is_warning(&self) -> bool {
-        WARNINGS.contains(&self.rule)
-    }
-
     /// One about a whole file.
     fn about(rule: &'static str, place: String, message: String, hint: String) -> Finding {
         let shown = format!("{place}: {message} [{rule}]\n       = {hint}");
-        Finding { rule, place, message, hint, shown }
+        Finding { rule, place, message, hint, shown, is_warning: WARNINGS.contains(&rule) }
     }
 }
 
@@ -58,7 +55,7 @@ fn untouched(package: &Package, file: &str, text: &str) -> Option<Finding> {
 pub fn definition(tree: &Tree, package: &Package) -> Vec<Finding> {
     let mut found: Vec<Finding> = definition::lint(package, tree)
         .iter()
-        .map(|one| drawn(one.rule, &one.show(&package.recipe)))
+        .map(|one| Finding { is_warning: one.is_warning, ..drawn(one.rule, &one.show(&package.recipe)) })
         .collect();
     found.extend(untouched(package, RECIPE, &package.recipe.text));
     match tree.tests.get(&package.name) {
@@ -67,6 +64,7 @@ pub fn definition(tree: &Tree, package: &Package) -> Vec<Finding> {
             place: package.path_of(TEST),
             message: "cannot read the test".to_owned(),
             hint: error.to_string(),
+            is_warning: false,
             shown: error.to_string(),
         }),
         Some(Ok(test)) => {
@@ -108,6 +106,7 @@ fn drawn(rule: &'static str, error: &containerfile::Error) -> Finding {
         place: format!("{}:{}:{}", error.path, error.line, error.column),
         message: error.message.to_string(),
         hint: error.expected.to_string(),
+        is_warning: WARNINGS.contains(&rule),
         shown: error.to_string(),
     }
 }

@@ -3,6 +3,7 @@
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::{self, Value};
+use cairn_trust::expiry::NOTICE;
 use cairn_trust::people::People;
 use cairn_trust::policy::{Algorithms, Policy};
 use serde::{Deserialize, Serialize};
@@ -50,6 +51,27 @@ impl Answers {
     }
 }
 
+/// What `policy setup` does with a root that lists `trust/` as it is.
+#[derive(Debug, PartialEq, Eq)]
+pub enum RootAction {
+    Sign,
+    Renew,
+    Keep,
+}
+
+impl RootAction {
+    pub fn choose(version: i64, is_pending: bool, seconds_left: i64) -> RootAction {
+        match version {
+            // Replacing it would throw away the signatures that it has.
+            _ if is_pending => RootAction::Sign,
+            _ if seconds_left <= NOTICE => RootAction::Renew,
+            // Every founder signs the first root, even after it has enough signatures.
+            1 => RootAction::Sign,
+            _ => RootAction::Keep,
+        }
+    }
+}
+
 /// The keys that a first policy allows.
 pub fn algorithms() -> Algorithms {
     Algorithms::of(EXAMPLE).expect("the example is a policy")
@@ -86,6 +108,18 @@ mod tests {
             assert!(text.contains("line means.\nversion = 1\nrepository = \"a.example\"\n"), "{text}");
             let rule = "[groups.default]\nmaintainers = 1\nreviewers = 1\nreproducers = 2";
             assert!(text.ends_with(&format!("{rule}\norganisations = {need}\n")), "{text}");
+        }
+    }
+
+    #[test]
+    fn repeating_setup_renews_a_root_only_when_that_is_due() {
+        for (version, is_pending, left, action) in [
+            (2, true, 1, RootAction::Sign),
+            (1, false, NOTICE, RootAction::Renew),
+            (1, false, NOTICE + 1, RootAction::Sign),
+            (2, false, NOTICE + 1, RootAction::Keep),
+        ] {
+            assert_eq!(RootAction::choose(version, is_pending, left), action);
         }
     }
 }

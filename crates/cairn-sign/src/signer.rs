@@ -8,6 +8,7 @@ use crate::{gpg, program};
 use cairn_core::failure::{Failure, Result};
 use cairn_trust::envelope::SSH_NAMESPACE;
 use cairn_trust::folder::Trust;
+use cairn_trust::gate::Gate;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::policy::Algorithms;
 use cairn_trust::statement::Statement;
@@ -169,10 +170,28 @@ pub(crate) fn short(fingerprint: &str) -> String {
 }
 
 /// The person whose secret key is on this machine, if there is exactly one.
-pub fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
+fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
     let mut here = trust.people.iter().filter(|person| Signer::find(trust, person, None, now).is_ok());
     match (here.next(), here.next()) {
         (Some(only), None) => Some(only),
         _ => None,
     }
+}
+
+/// The person that `--as` names.
+pub fn named_person<'a>(trust: &'a Trust, id: &str) -> Result<&'a Person> {
+    trust
+        .people
+        .get(id)
+        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")).suggest("key list"))
+}
+
+/// The person that was named, or else the one whose key is on this machine. Nobody in a tree without signers.
+pub fn current_person(gate: &Gate, named: Option<&str>) -> Result<Option<String>> {
+    let Ok(judge) = gate.judge() else { return Ok(None) };
+    let person = match named {
+        Some(id) => Some(named_person(&judge.trust, id)?),
+        None => local_person(&judge.trust, judge.now),
+    };
+    Ok(person.map(|person| person.id.clone()))
 }

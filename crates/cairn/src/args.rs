@@ -4,6 +4,7 @@ mod application;
 mod options;
 mod people;
 mod tree;
+mod workspace;
 
 pub use application::*;
 pub use options::*;
@@ -43,15 +44,9 @@ const GROUPS: [(&str, &str); 5] = [
 ];
 
 impl Cli {
-    /// Reads the command line. What no option says comes from the environment: not through clap,
-    /// whose usage lines would then show options that nobody typed.
+    /// Reads the command line.
     pub fn read() -> Result<Cli, clap::Error> {
-        let mut cli = Cli::from_arg_matches(&Cli::grouped().try_get_matches()?)?;
-        let folder = |name| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
-        cli.global.has_tree_option = cli.global.tree.is_some();
-        cli.global.tree = cli.global.tree.or_else(|| folder("CAIRN_TREE"));
-        cli.global.home = cli.global.home.or_else(|| folder("CAIRN_HOME"));
-        Ok(cli)
+        Cli::from_arg_matches(&Cli::grouped().try_get_matches()?)
     }
 
     /// The command line with its commands in groups: clap knows only one list.
@@ -96,22 +91,6 @@ pub struct Global {
     /// When to use colours
     #[arg(long, global = true, value_enum, default_value_t = Colour::Auto, value_name = "WHEN")]
     pub color: Colour,
-    /// Set from the command's arguments and the current directory.
-    #[arg(skip)]
-    pub application: Option<Application>,
-    /// This is the second build of `reproduce`, which is given all that it needs and reads no cairn.toml.
-    #[arg(skip)]
-    pub is_second_build: bool,
-    /// `tree` came from the command line, not from the environment.
-    #[arg(skip)]
-    pub has_tree_option: bool,
-}
-
-impl Global {
-    /// The same options for another platform.
-    pub fn on(&self, platform: Platform) -> Global {
-        Global { platform, ..self.clone() }
-    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -167,12 +146,12 @@ pub enum Command {
     #[command(hide = true)]
     Worker(Worker),
     #[command(flatten)]
-    More(More),
+    Extended(ExtendedCommand),
 }
 
 /// What a build does without. The program may have to compile it first: src/lazy_compile.rs.
 #[derive(Debug, Subcommand)]
-pub enum More {
+pub enum ExtendedCommand {
     /// Show what is due, from whom, and what expires when
     #[command(after_help = "Examples:
   cairn status --as ada

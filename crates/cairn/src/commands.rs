@@ -1,7 +1,5 @@
-//! One file a command. Each takes its arguments and gives an exit status or a failure.
+//! The commands. Each takes the workspace and its arguments, calls the libraries, and prints. None imports another.
 
-#[cfg(feature = "whole")]
-mod application;
 mod build;
 mod diff;
 mod doctor;
@@ -11,6 +9,8 @@ mod graph;
 #[cfg(feature = "whole")]
 mod help;
 #[cfg(feature = "whole")]
+mod key;
+#[cfg(feature = "whole")]
 mod lint;
 mod list;
 mod log;
@@ -19,7 +19,11 @@ mod new;
 #[cfg(feature = "whole")]
 mod pin;
 #[cfg(feature = "whole")]
+mod policy;
+#[cfg(feature = "whole")]
 mod publish;
+#[cfg(feature = "whole")]
+mod pull;
 #[cfg(feature = "whole")]
 mod push;
 mod reproduce;
@@ -27,97 +31,77 @@ mod reproduce;
 mod review;
 mod seeds;
 mod shell;
-mod stage;
+#[cfg(feature = "whole")]
+mod sign;
 #[cfg(feature = "whole")]
 mod status;
 mod store;
 mod test;
 #[cfg(feature = "whole")]
-mod trust;
-#[cfg(feature = "whole")]
 mod update;
-
-use crate::args::{Cli, Command, Global, More};
-use crate::error::Result;
-use crate::output::Output;
-use std::process::ExitCode;
 #[cfg(feature = "whole")]
-use trust::finished;
-#[cfg(not(feature = "whole"))]
-use {
-    crate::args::Finished,
-    cairn_build::{Engine, record::BuildRecord},
-    cairn_core::tree::Name,
-    std::collections::BTreeMap,
-};
+mod verify;
+mod worker;
 
-/// Runs what the command line says.
-pub fn run(cli: &Cli, output: Output) -> Result<ExitCode> {
-    let global = &cli.global;
-    match &cli.command {
-        #[cfg(feature = "whole")]
-        Command::Build(args) if global.application.is_some() => application::build(global, args, output)?,
-        Command::Build(args) => build::build(global, args, output)?,
-        Command::Reproduce(args) => reproduce::run(global, args, output)?,
-        Command::Test(args) => test::run(global, args, output)?,
-        Command::Fetch(args) => fetch::run(global, args, output)?,
-        Command::Export(args) => export::run(global, args, output)?,
-        Command::List(args) => list::list(global, args, output)?,
-        Command::Show(args) => list::show(global, args, output)?,
-        Command::Graph(args) => graph::graph(global, args, output)?,
-        Command::Why(args) => graph::why(global, args, output)?,
-        Command::Log(args) => log::run(global, args, output)?,
-        Command::Diff(args) => diff::run(global, args, output)?,
-        Command::Shell(args) => return shell::run(global, args, output),
-        Command::Seeds(args) => seeds::run(global, args, output)?,
-        Command::Gc(args) => store::gc(global, args, output)?,
-        Command::Fsck(args) => store::fsck(global, args, output)?,
-        Command::Doctor => doctor::run(global, output)?,
-        Command::Worker(args) => crate::remote::worker::run(args)?,
-        Command::More(command) => more(global, command, output)?,
+use crate::args::{Command, ExtendedCommand};
+use crate::output::Output;
+use cairn_core::failure::Result;
+use cairn_workspace::Workspace;
+use std::process::ExitCode;
+
+/// Runs a command, and closes the workspace.
+pub fn run(opened: Workspace, command: &Command, output: Output) -> Result<ExitCode> {
+    let workspace = &opened;
+    match command {
+        Command::Build(args) => build::run(workspace, args, output)?,
+        Command::Reproduce(args) => reproduce::run(workspace, args, output)?,
+        Command::Test(args) => test::run(workspace, args, output)?,
+        Command::Fetch(args) => fetch::run(workspace, args, output)?,
+        Command::Export(args) => export::run(workspace, args, output)?,
+        Command::List(args) => list::list(workspace, args, output)?,
+        Command::Show(args) => list::show(workspace, args, output)?,
+        Command::Graph(args) => graph::graph(workspace, args, output)?,
+        Command::Why(args) => graph::why(workspace, args, output)?,
+        Command::Log(args) => log::run(workspace, args, output)?,
+        Command::Diff(args) => diff::run(workspace, args, output)?,
+        Command::Shell(args) => return shell::run(workspace, args, output),
+        Command::Seeds(args) => seeds::run(workspace, args, output)?,
+        Command::Gc(args) => store::gc(opened, args, output)?,
+        Command::Fsck(args) => store::fsck(workspace, args, output)?,
+        Command::Doctor => doctor::run(workspace, output)?,
+        Command::Worker(args) => worker::run(args)?,
+        Command::Extended(command) => run_extended(workspace, command, output)?,
     }
     Ok(ExitCode::SUCCESS)
 }
 
 #[cfg(feature = "whole")]
-fn more(global: &Global, command: &More, output: Output) -> Result<()> {
+fn run_extended(workspace: &Workspace, command: &ExtendedCommand, output: Output) -> Result<()> {
     match command {
-        More::Status(args) => status::run(global, args, output),
-        More::Withdraw(args) => trust::withdraw(global, args, output),
-        More::Verify(args) => trust::verify(global, args, output),
-        More::Review(args) => review::run(global, args, output),
-        More::Sign(args) => trust::sign(global, args, output),
-        More::Key(command) => trust::key(global, command, output),
-        More::Policy(command) => trust::policy(global, command, output),
-        More::Pull(args) => trust::pull(global, args, output),
-        More::Publish(args) => publish::run(global, args, output),
-        More::Push(args) => push::run(global, args, output),
-        More::Pin(args) => pin::run(global, args, output),
-        More::Compose(args) => pin::compose(global, args, output),
-        More::Lint(args) => lint::run(global, args, output),
-        More::New(args) => new::run(global, args, output),
-        More::Update(args) => update::run(global, args, output),
-        More::Completions { shell } => {
+        ExtendedCommand::Status(args) => status::run(workspace, args, output),
+        ExtendedCommand::Withdraw(args) => sign::withdraw(workspace, args, output),
+        ExtendedCommand::Verify(args) => verify::run(workspace, args, output),
+        ExtendedCommand::Review(args) => review::run(workspace, args, output),
+        ExtendedCommand::Sign(args) => sign::run(workspace, args, output),
+        ExtendedCommand::Key(command) => key::run(workspace, command, output),
+        ExtendedCommand::Policy(command) => policy::run(workspace, command, output),
+        ExtendedCommand::Pull(args) => pull::run(workspace, args, output),
+        ExtendedCommand::Publish(args) => publish::run(workspace, args, output),
+        ExtendedCommand::Push(args) => push::run(workspace, args, output),
+        ExtendedCommand::Pin(args) => pin::run(workspace, args, output),
+        ExtendedCommand::Compose(args) => pin::compose(workspace, args, output),
+        ExtendedCommand::Lint(args) => lint::run(workspace, args, output),
+        ExtendedCommand::New(args) => new::run(workspace, args, output),
+        ExtendedCommand::Update(args) => update::run(workspace, args, output),
+        ExtendedCommand::Completions { shell } => {
             help::completions(*shell);
             Ok(())
         }
-        More::Man { dir } => help::man(dir),
+        ExtendedCommand::Man { dir } => help::man(dir),
     }
 }
 
 #[cfg(not(feature = "whole"))]
-fn more(_: &Global, _: &More, output: Output) -> Result<()> {
-    Err(crate::lazy_compile::go_on(output))
-}
-
-/// The same as `trust::finished` where there are no layouts to take images from.
-#[cfg(not(feature = "whole"))]
-fn finished(
-    _: &Global,
-    _: &Engine,
-    args: &Finished,
-    _: &[Name],
-    output: Output,
-) -> Result<BTreeMap<Name, BuildRecord>> {
-    if args.from_layout.is_empty() { Ok(BTreeMap::new()) } else { Err(crate::lazy_compile::go_on(output)) }
+fn run_extended(_: &Workspace, _: &ExtendedCommand, _: Output) -> Result<()> {
+    cairn_workspace::small::unavailable()
 }

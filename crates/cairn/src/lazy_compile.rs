@@ -1,19 +1,16 @@
 //! The rest of cairn: what the program without the feature `whole` compiles when it needs it.
 //!
 //! `make out/NAME.tgz` compiles only what a build runs. A command that needs more ends in
-//! [`go_on`]: cargo puts the whole program in the place of this one, and that does the same
+//! [`exec_whole`]: cargo puts the whole program in the place of this one, and that does the same
 //! command from its beginning.
 
-pub mod application;
-
-use crate::error::{Failure, doing};
 use crate::output::Output;
+use cairn_core::failure::{Failure, doing};
 use cairn_core::json::Value;
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc;
 use std::time::Duration;
 
@@ -29,22 +26,10 @@ const ENVIRONMENT: [(&str, &str); 7] = [
 ];
 
 /// A compilation that takes longer than this is announced.
-const PATIENCE: Duration = Duration::from_secs(1);
-
-static NEEDED: AtomicBool = AtomicBool::new(false);
-
-/// The command fails here, but the whole program would get further.
-pub fn need() {
-    NEEDED.store(true, Ordering::Relaxed);
-}
-
-/// Whether [`need`] was called.
-pub fn is_needed() -> bool {
-    NEEDED.load(Ordering::Relaxed)
-}
+const ANNOUNCE_AFTER: Duration = Duration::from_secs(1);
 
 /// Compiles the whole program and becomes it. Returns only if that fails.
-pub fn go_on(output: Output) -> Failure {
+pub fn exec_whole(output: Output) -> Failure {
     let Some(checkout) = checkout() else {
         return Failure::failed("this command needs the full build of cairn, and its source code is gone")
             .hint("run `make tool` in a clone of cairn, and use target/release/cairn from there");
@@ -86,7 +71,7 @@ fn compile(checkout: &Path, output: Output) -> Result<PathBuf, Failure> {
     let cargo = cargo.map_err(doing("run cargo, which compiles the rest of cairn"))?;
     let (done, wait) = mpsc::channel::<()>();
     std::thread::spawn(move || {
-        if wait.recv_timeout(PATIENCE) == Err(mpsc::RecvTimeoutError::Timeout) {
+        if wait.recv_timeout(ANNOUNCE_AFTER) == Err(mpsc::RecvTimeoutError::Timeout) {
             output.note("This command needs the rest of cairn. Compiling it once, which takes minutes …");
         }
     });

@@ -3,34 +3,21 @@
 // The command line is the same without `whole`; some of its fields are then read by nobody.
 #![cfg_attr(not(feature = "whole"), allow(dead_code))]
 
-#[cfg(feature = "whole")]
-mod application;
 mod args;
-#[cfg(feature = "whole")]
-mod client;
 mod commands;
-mod error;
 #[cfg(not(feature = "whole"))]
 mod lazy_compile;
-mod names;
 mod output;
-mod project;
-mod remote;
-mod selection;
-mod session;
-mod sources;
 
 use args::Cli;
+use cairn_core::failure::Failure;
 use cairn_core::hint::Scope;
-use error::Failure;
-#[cfg(not(feature = "whole"))]
-use lazy_compile::application;
+use cairn_workspace::Workspace;
 use output::Output;
+use output::failure::{CLOSED_PIPE, report};
 use std::io::Write;
 use std::process::ExitCode;
-
-/// What a shell reports of a program that SIGPIPE ended.
-const CLOSED_PIPE: i32 = 128 + 13;
+use std::sync::Arc;
 
 /// `cairn graph | head -1` is no failure: whoever reads has seen enough. A full disk is one.
 /// `println!` can say either only by panicking.
@@ -60,22 +47,27 @@ fn refuse(error: &clap::Error) -> ExitCode {
     let line = |line: &str| Some(line.trim().strip_prefix("tip: ")?.into());
     let mut failure = Failure::usage(text.lines().next().unwrap_or_default().trim_start_matches("error: "));
     failure.hints = text.lines().filter_map(line).collect();
-    error::report(&failure, &Scope::NATIVE, true, false)
+    report(&failure, &Scope::NATIVE, true, false)
 }
 
 fn main() -> ExitCode {
     cairn_sandbox::heed_children();
     cairn_sandbox::leave_lone_root();
     end_where_nothing_can_be_printed();
-    let mut cli = match Cli::read() {
+    let cli = match Cli::read() {
         Ok(cli) => cli,
         Err(error) => return refuse(&error),
     };
-    let output = Output::new(&cli.global);
-    let ended = selection::resolve(&mut cli).and_then(|()| commands::run(&cli, output));
+    let output = Output::new(cli.global.json, cli.global.quiet, cli.global.color);
+    let mut scope = Scope { platform: cli.global.platform, application: None };
+    let ended =
+        Workspace::open(cli.open_options(), cli.command.operands(), Arc::new(output)).and_then(|workspace| {
+            scope = workspace.scope();
+            commands::run(workspace, &cli.command, output)
+        });
     #[cfg(not(feature = "whole"))]
-    if ended.is_err() && lazy_compile::is_needed() {
-        return error::report(&lazy_compile::go_on(output), &Scope::NATIVE, output.json, output.colours);
+    if ended.is_err() && cairn_workspace::small::needs_whole() {
+        return report(&lazy_compile::exec_whole(output), &scope, output.json, output.colours);
     }
     match ended {
         Ok(code) => {
@@ -85,6 +77,6 @@ fn main() -> ExitCode {
             }
             code
         }
-        Err(failure) => error::report(&failure, &error::scope(&cli.global), output.json, output.colours),
+        Err(failure) => report(&failure, &scope, output.json, output.colours),
     }
 }

@@ -4,23 +4,31 @@
 //! `cairn build core/zlib | cut -d' ' -f1` gives the digest and nothing else. With
 //! `--json` every event is one object a line on standard output.
 
-mod estimate;
 mod events;
+pub mod failure;
+pub mod image_file;
 mod live;
 mod meter;
 mod plain;
+#[cfg(feature = "whole")]
+pub mod prompt;
+pub mod stage;
+#[cfg(feature = "whole")]
+pub mod summary;
 
 pub use cairn_core::text::{count, redact, visible};
-pub use estimate::{Prospect, Tasks};
-pub use events::{members, milliseconds};
+pub use events::{difference_json, members, milliseconds};
 pub use meter::Meter;
 
-use crate::args::{Colour, Global};
-use crate::error::{Failure, Result};
+use crate::args::Colour;
 use cairn_build::Progress;
 use cairn_build::progress::Event;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
+use cairn_core::tree::Tree;
+use cairn_workspace::estimate::Estimator;
 use std::io::IsTerminal;
+use std::sync::Arc;
 
 /// The ways to show things, decided once from the options and the terminal.
 #[derive(Debug, Clone, Copy)]
@@ -41,32 +49,40 @@ pub enum View {
 }
 
 impl Output {
-    pub fn new(global: &Global) -> Output {
+    pub fn new(json: bool, quiet: bool, color: Colour) -> Output {
         let terminal = std::io::stderr().is_terminal();
         let dumb = std::env::var_os("TERM").is_none_or(|t| t == "dumb");
-        let colours = match global.color {
+        let colours = match color {
             Colour::Always => true,
             Colour::Never => false,
             Colour::Auto => terminal && !dumb && std::env::var_os("NO_COLOR").is_none(),
         };
-        Output { json: global.json, quiet: global.quiet, colours, live: terminal && !dumb }
+        Output { json, quiet, colours, live: terminal && !dumb }
     }
 
-    /// For a part of a command that tells its own story.
-    pub fn silent(self) -> Output {
-        Output { quiet: true, ..self }
+    /// Prints one result: as `text`, or as `json` with `--json`.
+    #[cfg(feature = "whole")]
+    pub fn result(&self, text: &str, json: serde_json::Value) {
+        if self.json { print_json(&Value::of(&json)) } else { println!("{text}") }
+    }
+
+    /// Names what is wrong in the tree, for whoever asked about all of it.
+    pub fn left_out(&self, tree: &Tree) {
+        for problem in tree.problems() {
+            self.note(&format!("left out: {}", problem.to_string().lines().next().unwrap_or_default()));
+        }
     }
 
     /// The receiver of a build's events.
-    pub fn view(&self, prospect: Prospect) -> View {
+    pub fn view(&self, estimator: Estimator) -> View {
         if self.json {
             View::Json
         } else if self.quiet {
             View::Nothing
         } else if self.live {
-            View::Moving(live::Live::new(self.colours, prospect))
+            View::Moving(live::Live::new(self.colours, estimator))
         } else {
-            View::Lines(plain::Plain::new(prospect))
+            View::Lines(plain::Plain::new(estimator))
         }
     }
 
@@ -79,7 +95,7 @@ impl Output {
         } else {
             return Ok(());
         };
-        Err(Failure::usage(problem).hint(example))
+        Err(Failure::usage(problem).suggest(example))
     }
 
     /// A remark that is no result: standard error, unless quiet or JSON.
@@ -155,6 +171,12 @@ impl cairn_core::report::Report for Output {
 
     fn warn(&self, text: &str) {
         Output::warn(self, text);
+    }
+}
+
+impl cairn_workspace::Ui for Output {
+    fn progress(&self, estimator: Estimator) -> Arc<dyn Progress> {
+        Arc::new(self.view(estimator))
     }
 }
 

@@ -48,7 +48,8 @@ class Sets(unittest.TestCase):
         for number in range(30):
             team.define(f"user/p{number}", "new")
         team.run("ada", "cairn build --update")
-        for said in team.run("ada", "cairn verify", 4), team.run("ada", "cairn status"):
+        self.assertEqual(team.run("ada", "cairn verify", 4).count("NOT TRUSTED"), 30, "a script reads every line")
+        for said in team.run("ada", "script -qec 'cairn verify' /dev/null", 4), team.run("ada", "cairn status"):
             self.assertIn("34 images: 4 trusted, 30 unvouched", said)
             self.assertLess(said.count("\n"), 30, said)
 

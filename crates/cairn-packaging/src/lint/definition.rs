@@ -39,6 +39,8 @@ pub struct Finding {
     pub message: String,
     /// What would be better.
     pub hint: String,
+    /// The check is newer than a released version, so a package passes in spite of it.
+    pub is_warning: bool,
 }
 
 impl Finding {
@@ -84,7 +86,17 @@ struct Linter<'a> {
 
 impl Linter<'_> {
     fn find(&mut self, span: Span, rule: &'static str, message: impl Into<String>, hint: impl Into<String>) {
-        self.findings.push(Finding { span, rule, message: message.into(), hint: hint.into() });
+        self.findings.push(Finding {
+            span,
+            rule,
+            message: message.into(),
+            hint: hint.into(),
+            is_warning: false,
+        });
+    }
+
+    fn warn(&mut self, span: Span, rule: &'static str, message: String, hint: String) {
+        self.findings.push(Finding { span, rule, message, hint, is_warning: true });
     }
 
     /// Why a package exists cannot be read off its instructions.

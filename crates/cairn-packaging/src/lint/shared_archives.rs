@@ -39,8 +39,13 @@ impl<'a> SharedArchives<'a> {
             let mut others = self.0.get(&without_version(&ours.url)).into_iter().flatten();
             if let Some(message) = others.find_map(|theirs| disagreement(&ours, theirs)) {
                 let hint = "the same version and checksum in both definitions".to_owned();
-                let finding =
-                    definition::Finding { span: source.span, rule: "shared-archive", message, hint };
+                let finding = definition::Finding {
+                    span: source.span,
+                    rule: "shared-archive",
+                    message,
+                    hint,
+                    is_warning: true,
+                };
                 findings.push(drawn(finding.rule, &finding.show(&package.recipe)));
             }
         }

@@ -12,14 +12,19 @@ use cairn_trust::statement::{Entry, Named, Snapshot, Statement};
 use cairn_trust::trust_state::TrustState;
 
 impl Session<'_> {
-    /// Signs what the tree says now. Returns a line that names the snapshot.
-    pub fn snapshot(&mut self, memory: TrustState) -> Result<String> {
+    /// Signs what the tree says now. Returns the snapshot.
+    pub fn snapshot(&mut self, memory: TrustState) -> Result<Snapshot> {
         let gate = self.gate;
         self.sign_snapshot(&gate.judge()?.named, memory)
     }
 
     /// Signs a snapshot that withdraws these images or, without a reason, no longer does.
-    pub fn withdraw(&mut self, images: &[Entry], reason: Option<&str>, memory: TrustState) -> Result<String> {
+    pub fn withdraw(
+        &mut self,
+        images: &[Entry],
+        reason: Option<&str>,
+        memory: TrustState,
+    ) -> Result<Snapshot> {
         let mut named = self.gate.judge()?.named.clone();
         for entry in images {
             let is_about_it = |one: &Named| one.withdrawn_image() == Some(entry.image);
@@ -32,7 +37,7 @@ impl Session<'_> {
         self.sign_snapshot(&named, memory)
     }
 
-    fn sign_snapshot(&mut self, named: &[Named], memory: TrustState) -> Result<String> {
+    fn sign_snapshot(&mut self, named: &[Named], memory: TrustState) -> Result<Snapshot> {
         self.needs(Role::Maintainer)?;
         let (gate, policy) = (self.gate, &self.trust.policy);
         let (judge, newest) = (gate.judge()?, self.newest_number(memory)?);
@@ -65,7 +70,6 @@ impl Session<'_> {
         };
         signers.insert(self.signer.person.id.clone());
         let Snapshot { number, expires, .. } = snapshot;
-        let said = format!("snapshot {number} ({} images)", snapshot.entries.len());
         let progress = format!(
             "Snapshot {number} has {} of {} signatures, and lasts until {}.",
             signers.len(),
@@ -75,10 +79,10 @@ impl Session<'_> {
         self.write_in(
             &format!("snapshots/{number}"),
             &self.signer.file_name("snapshot"),
-            &Statement::Snapshot(snapshot),
+            &Statement::Snapshot(snapshot.clone()),
         )?;
         self.output.note(&progress);
-        Ok(said)
+        Ok(snapshot)
     }
 
     fn newest_number(&self, memory: TrustState) -> Result<i64> {

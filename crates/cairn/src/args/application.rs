@@ -21,22 +21,6 @@ pub struct Dockerfile {
     pub allow_network: bool,
 }
 
-impl Dockerfile {
-    /// The build arguments that have a value.
-    pub fn args(&self) -> impl Iterator<Item = (String, String)> {
-        self.build_arg.iter().filter_map(|given| match given.split_once('=') {
-            Some((name, value)) => Some((name.to_owned(), value.to_owned())),
-            None => Some((given.clone(), std::env::var(given).ok()?)),
-        })
-    }
-
-    /// Those that Docker gives to every RUN line, declared or not.
-    pub fn proxies(&self) -> Vec<(String, String)> {
-        let known = ["http_proxy", "https_proxy", "all_proxy", "no_proxy"];
-        self.args().filter(|(name, _)| known.contains(&name.to_lowercase().as_str())).collect()
-    }
-}
-
 const HEADING: &str = "Applications";
 
 #[derive(Debug, Args, Default, PartialEq, Eq)]
@@ -91,26 +75,4 @@ pub struct Compose {
     /// Also pin images that lack signatures
     #[arg(long)]
     pub unvouched: bool,
-}
-
-/// The application that a command is about.
-#[derive(Debug, Clone)]
-pub struct Application {
-    /// Absolute, without links.
-    pub dir: PathBuf,
-    pub name: cairn_core::tree::Name,
-    pub dockerfile: Dockerfile,
-    /// `--build-context`.
-    pub contexts: Vec<String>,
-}
-
-impl Application {
-    /// Whether the command line builds something other than cairn.toml describes.
-    pub fn is_variant(&self) -> bool {
-        let Dockerfile { file, target, build_arg, .. } = &self.dockerfile;
-        file.is_some()
-            || target.is_some()
-            || build_arg.len() > self.dockerfile.proxies().len()
-            || !self.contexts.is_empty()
-    }
 }

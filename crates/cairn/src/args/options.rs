@@ -19,7 +19,7 @@ pub struct Names {
 }
 
 #[derive(Debug, Args, Clone)]
-pub struct How {
+pub struct EngineArgs {
     /// The engine that runs the build
     #[arg(long, value_enum, default_value_t = EngineName::Embedded)]
     pub engine: EngineName,
@@ -38,19 +38,6 @@ pub struct How {
     /// In an emulated build, run x86 copies of the compiler and the shell: faster, with the same digests
     #[arg(long)]
     pub twins: bool,
-}
-
-impl Default for How {
-    fn default() -> How {
-        How {
-            engine: EngineName::Embedded,
-            jobs: None,
-            cpus: None,
-            no_cache: false,
-            offline: true,
-            twins: false,
-        }
-    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -75,7 +62,7 @@ pub struct Build {
     #[arg(value_name = "NAME[:STAGE]")]
     pub names: Vec<String>,
     #[command(flatten)]
-    pub how: How,
+    pub engine_args: EngineArgs,
     /// Record the digests in digests/ instead of comparing them
     #[arg(long)]
     pub update: bool,
@@ -139,7 +126,7 @@ pub struct Export {
     #[command(flatten)]
     pub dockerfile: Dockerfile,
     #[command(flatten)]
-    pub how: How,
+    pub engine_args: EngineArgs,
     #[command(flatten)]
     pub finished: Finished,
 }
@@ -153,7 +140,7 @@ pub struct Test {
     #[command(flatten)]
     pub packages: Names,
     #[command(flatten)]
-    pub how: How,
+    pub engine_args: EngineArgs,
     /// Run tests again that have passed on the same images
     #[arg(long)]
     pub again: bool,
@@ -168,7 +155,7 @@ pub struct Reproduce {
     #[command(flatten)]
     pub packages: Names,
     #[command(flatten)]
-    pub how: How,
+    pub engine_args: EngineArgs,
     /// Rebuild all dependencies too, from the seed, even if they were reproduced before
     #[arg(long)]
     pub all: bool,

@@ -1,35 +1,85 @@
 //! `cairn build`.
 
-use crate::args::{Build, Global, How, Names};
-use crate::commands::{finished, stage};
-use crate::error::{Failure, Kind, Result, doing};
+#[cfg(feature = "whole")]
+mod application;
+mod remote;
+
+use crate::args::Build;
+use crate::args::EngineName;
+use crate::output::stage;
 use crate::output::{Output, count, duration, milliseconds, print_json};
-use crate::remote;
-use crate::session;
 use cairn_build::remote::{Farm, JOBS};
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
-use cairn_core::graph;
+use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::json::Value;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::tree::Name;
+use cairn_workspace::Workspace;
+use cairn_workspace::names;
+use cairn_workspace::{BuildOptions, missing_cross_inputs};
 use rustix::process::Signal;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Builds and compares; prints `sha256:… NAME` for each package that was asked for.
-pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
+pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
+    let (stages, packages): (Vec<_>, Vec<_>) =
+        args.names.iter().cloned().partition(|name| workspace.resolve(name).contains(':'));
+    #[cfg(feature = "whole")]
+    if workspace.application().is_some() {
+        if args.remote.is_some() || !args.finished.from_layout.is_empty() {
+            return Err(Failure::usage("--remote and --from-layout are for packages")
+                .hint("CAIRN_IMAGES names places for pinned images"));
+        }
+        if stages.is_empty() && !args.dry_run && !args.uncompared {
+            return application::build(workspace, args, output);
+        }
+    }
+    check_options(workspace, args, !stages.is_empty())?;
+    let mut engine = engine(workspace, args)?;
+    if stages.is_empty() || !packages.is_empty() {
+        let targets = workspace.lookup_in(&engine.tree).targets(&packages)?;
+        engine.targets = targets.iter().cloned().collect();
+        if args.dry_run {
+            return plan(workspace, &engine, &targets, args.engine_args.twins, output);
+        }
+        build_packages(workspace, &mut engine, &targets, args, output)?;
+    }
+    let lookup = workspace.lookup_in(&engine.tree);
+    let stages: Vec<_> = stages.iter().map(|text| lookup.find_stage(text)).collect::<Result<_>>()?;
+    for (name, _) in &stages {
+        workspace.provide_images(&engine, std::slice::from_ref(name), args.engine_args.offline)?;
+    }
+    for (name, stage) in stages {
+        stage::show_built(&engine.build_stage(&name, &stage.unwrap_or_default())?, output);
+    }
+    if args.names.is_empty() { names::require_whole(&engine.tree) } else { Ok(()) }
+}
+
+/// Refuses options that make no sense for packages or stages.
+fn check_options(workspace: &Workspace, args: &Build, has_stages: bool) -> Result<()> {
+    let for_stage = |what| Err(Failure::usage(what).hint("name the whole package, without :STAGE"));
     if args.outputs != Default::default() {
-        return Err(Failure::usage("--tag and --output are for the whole build of an application")
-            .suggest("export NAME FILE"));
+        Err(Failure::usage("--tag and --output are for the whole build of an application")
+            .suggest("export NAME FILE"))
+    } else if has_stages && args.update {
+        for_stage("a stage has no digest to record")
+    } else if has_stages && args.dry_run {
+        for_stage("--dry-run plans only whole packages")
+    } else if has_stages && args.engine_args.engine != EngineName::Embedded {
+        for_stage("only cairn's own engine builds a single stage")
+    } else if args.remote.is_some() && workspace.platform().unless_default().is_some() {
+        Err(Failure::usage("--remote builds only for linux/amd64"))
+    } else {
+        Ok(())
     }
-    let (stages, packages): (Vec<_>, Vec<_>) = args.names.iter().cloned().partition(|n| n.contains(':'));
-    if !stages.is_empty() {
-        stage::check(args)?;
-    }
-    if args.remote.is_some() && global.platform.unless_default().is_some() {
-        return Err(Failure::usage("--remote builds only for linux/amd64"));
-    }
-    let mut engine = replaced(global, args, output)?;
+}
+
+fn engine(workspace: &Workspace, args: &Build) -> Result<Engine> {
+    // The twins would have to be built first, which a dry run must not do.
+    let twins = args.engine_args.twins && !args.dry_run;
+    let options = BuildOptions { update: args.update, twins, ..args.engine_args.options() };
+    let mut engine = workspace.engine_with_stand_ins(&options, &args.build_context, &args.names)?;
     if args.elsewhere {
         // Nobody waits for the second build once the comparison is killed.
         cairn_sandbox::end_with_parent(Signal::TERM, std::io::stdout())
@@ -38,107 +88,51 @@ pub fn build(global: &Global, args: &Build, output: Output) -> Result<()> {
         engine.options.circumstances = conditions::other(&engine.options.circumstances, &same);
         engine.options.idle_cpus = false;
     }
-    if stages.is_empty() || !packages.is_empty() {
-        let targets = session::targets(&engine.tree, &Names { names: packages })?;
-        engine.targets = targets.iter().cloned().collect();
-        if args.dry_run {
-            return plan(global, &engine, &targets, args.how.twins, output);
-        }
-        engine.imported = finished(global, &engine, &args.finished, &targets, output)?;
-        if args.update && args.remote.is_some() {
-            output.warn("--update records only what this machine builds, so --remote is not used");
-        }
-        // What is finished needs no other machine.
-        if let Some(address) = &args.remote
-            && !args.update
-            && !engine.unfinished(&targets)?.is_empty()
-        {
-            engine.workers =
-                Some(Arc::new(Farm::open(&remote::settings(address, args), engine.store.clone())?));
-            engine.options.jobs = args.how.jobs.map_or(JOBS, usize::from);
-        }
-        let built = if args.keep_going {
-            session::try_fetch(global, &engine, &targets, args.how.offline, output)?;
-            keep_going(&mut engine, &targets, output)?
-        } else {
-            session::fetch(global, &engine, &targets, args.how.offline, output)?;
-            session::run(&engine, &targets)?
-        };
-        let recorded = show(&engine, &targets, &built, output);
-        if !args.uncompared {
-            output.note(&recorded);
-        }
-    }
-    for text in &stages {
-        let (name, _) = session::find_stage(&engine.tree, text)?;
-        session::provide_images(global, &engine, &[name], args.how.offline, output)?;
-    }
-    stage::build(&engine, &stages, output)?;
-    if args.names.is_empty() { session::whole(&engine.tree) } else { Ok(()) }
-}
-
-/// The engine on a tree in which packages stand in for others, as `--build-context` says.
-fn replaced(global: &Global, args: &Build, output: Output) -> Result<Engine> {
-    let mut pairs = Vec::new();
-    let mut engine = session::engine_on(
-        global,
-        &How { twins: args.how.twins && !args.dry_run, ..args.how.clone() },
-        args.update,
-        output,
-        |mut tree| {
-            for given in args.build_context.iter().filter(|_| global.application.is_none()) {
-                let (name, other) = given.split_once('=').ok_or_else(|| {
-                    Failure::new(
-                        Kind::Usage,
-                        format!("--build-context {given}: expected NAME=OTHER, two packages"),
-                    )
-                    .suggest("list    # every package")
-                })?;
-                let name = session::find(&tree, name)?;
-                let other = match other.contains('@') {
-                    true => tree
-                        .add_image(&name, other.trim_start_matches("docker-image://"))
-                        .map_err(|why| Failure::usage(format!("--build-context {given}: expected {why}")))?,
-                    false => session::find(&tree, other)?,
-                };
-                pairs.push((name, other));
-            }
-            for (name, other) in &pairs {
-                tree.stand_in(name, other);
-            }
-            Ok(tree)
-        },
-    )?;
-    let digests = engine.digests.get_mut().expect("no panic while it is held");
-    for (name, other) in &pairs {
-        digests.stand_in(name, other);
-    }
-    for (name, other) in &pairs {
-        let names =
-            args.names.iter().map(|text| text.split(':').next().unwrap_or_default().to_owned()).collect();
-        let above = above(&engine.tree, name, &session::targets(&engine.tree, &Names { names })?)?;
-        if above.is_empty() || name == other {
-            return Err(Failure::usage(format!("--build-context {name}={other} would change nothing"))
-                .hint("in NAME=OTHER, NAME is what the package is built from, and OTHER replaces it"));
-        }
-        engine.replaced.extend(above.into_iter().chain([name.clone()]));
-    }
     Ok(engine)
 }
 
-/// Those of `targets` and their inputs that are built from `name`, directly or not.
-fn above(tree: &Tree, name: &Name, targets: &[Name]) -> Result<BTreeSet<Name>> {
-    let mut above = BTreeSet::new();
-    for node in graph::order(tree, targets).map_err(doing("order the packages"))? {
-        if node.needs.iter().any(|need| need == name || above.contains(need)) {
-            above.insert(node.name);
+fn build_packages(
+    workspace: &Workspace,
+    engine: &mut Engine,
+    targets: &[Name],
+    args: &Build,
+    output: Output,
+) -> Result<()> {
+    workspace.import_layouts(engine, &args.finished.from_layout, targets)?;
+    match &args.remote {
+        Some(_) if args.update => {
+            output.warn("--update records only what this machine builds, so --remote is not used")
         }
+        // What is finished needs no other machine.
+        Some(address) if !engine.unfinished(targets)?.is_empty() => {
+            engine.workers =
+                Some(Arc::new(Farm::open(&remote::settings(address, args), engine.store.clone())?));
+            engine.options.jobs = args.engine_args.jobs.map_or(JOBS, usize::from);
+        }
+        _ => {}
     }
-    Ok(above)
+    let built = if args.keep_going {
+        workspace.try_fetch(engine, targets, args.engine_args.offline)?;
+        keep_going(workspace, engine, targets, output)?
+    } else {
+        workspace.fetch(engine, targets, args.engine_args.offline)?;
+        engine.build(targets)?
+    };
+    let recorded = show(workspace, engine, targets, &built, output);
+    if !args.uncompared {
+        output.note(&recorded);
+    }
+    Ok(())
 }
 
 /// Prints the images; gives a sentence that says whether they are the recorded ones.
-fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output) -> String {
+fn show(
+    workspace: &Workspace,
+    engine: &Engine,
+    targets: &[Name],
+    built: &[Arc<Built>],
+    output: Output,
+) -> String {
     let digests = engine.digests.lock().expect("no panic while it is held");
     let (mut same, mut new, mut text) = (Vec::new(), Vec::new(), String::new());
     let targets: BTreeSet<&Name> = targets.iter().collect();
@@ -174,14 +168,14 @@ fn show(engine: &Engine, targets: &[Name], built: &[Arc<Built>], output: Output)
     if !new.is_empty() {
         lines.push(format!(
             "nothing to compare with yet: cairn build {}--update {}",
-            crate::error::platform_option(engine.tree.platform),
+            workspace.scope().platform_option(),
             new.join(" ")
         ));
     }
     lines.join("\n")
 }
 
-pub fn result(built: &Built, recorded: bool) -> Value {
+fn result(built: &Built, recorded: bool) -> Value {
     let record = &built.record;
     Value::object([
         ("event", Value::from("built")),
@@ -198,9 +192,9 @@ pub fn result(built: &Built, recorded: bool) -> Value {
 }
 
 /// Says what would be built, and for how long.
-fn plan(global: &Global, engine: &Engine, targets: &[Name], twins: bool, output: Output) -> Result<()> {
-    let (names, tasks) = session::unfinished(global, engine, targets, twins)?;
-    for (name, _) in session::cross::missing(&engine.store, &engine.tree, &names) {
+fn plan(workspace: &Workspace, engine: &Engine, targets: &[Name], twins: bool, output: Output) -> Result<()> {
+    let (names, tasks) = workspace.unfinished(engine, targets, twins)?;
+    for (name, _) in missing_cross_inputs(engine, &names) {
         output.note(&format!("First it needs the amd64 image of {name}"));
     }
     for name in &names {
@@ -225,15 +219,20 @@ fn plan(global: &Global, engine: &Engine, targets: &[Name], twins: bool, output:
 }
 
 /// Builds all that does not need what fails.
-fn keep_going(engine: &mut Engine, targets: &[Name], output: Output) -> Result<Vec<Arc<Built>>> {
+fn keep_going(
+    workspace: &Workspace,
+    engine: &mut Engine,
+    targets: &[Name],
+    output: Output,
+) -> Result<Vec<Arc<Built>>> {
     let attempt = engine.attempt(targets)?;
     // Once more, with nothing left to do: now they are compared, or recorded.
     engine.options.no_cache = false;
     let built: Vec<Name> = attempt.built.iter().map(|built| built.record.name.clone()).collect();
-    let built = session::run(engine, &built);
+    let built = engine.build(&built).map_err(Failure::from);
     let Some((_, first)) = attempt.failed.first() else { return built };
     if let Ok(built) = &built {
-        output.note(&show(engine, targets, built, output));
+        output.note(&show(workspace, engine, targets, built, output));
     }
     let names: Vec<&str> = attempt.failed.iter().map(|(name, _)| name.as_str()).collect();
     let mut failure = Failure::new(Kind::Failed, format!("not built: {}", names.join(", ")));
@@ -247,6 +246,6 @@ fn keep_going(engine: &mut Engine, targets: &[Name], output: Output) -> Result<V
     if !left.is_empty() {
         failure = failure.cause(format!("not tried, because they need those: {}", left.join(", ")));
     }
-    failure.hints = session::failure(first).hints;
+    failure.hints = first.hints();
     Err(failure)
 }

@@ -1,16 +1,18 @@
 //! `cairn diff A B`: in what two images differ, and why they probably do.
 
-use crate::args::{Diff, Global, How};
-use crate::error::{Failure, Kind, Result, doing};
+use crate::args::Diff;
+use crate::output::difference_json;
 use crate::output::{Output, count, print_json, visible};
-use crate::project;
-use crate::session;
 use cairn_build::diff::{self, Change, Difference, Known, Side};
 use cairn_build::reproduce::read_image;
 use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::image::Image;
+use cairn_core::index::Index;
 use cairn_core::json::Value;
 use cairn_core::store::{Store, TempDir};
+use cairn_workspace::BuildOptions;
+use cairn_workspace::Workspace;
 use std::fs::{self, File};
 use std::io::{self, BufReader, Read, Seek};
 use std::path::{Path, PathBuf};
@@ -34,21 +36,21 @@ impl Operand {
     }
 }
 
-pub fn run(global: &Global, args: &Diff, output: Output) -> Result<()> {
-    let store = project::store(global)?;
-    let (first, second) = (operand(global, &store, &args.first)?, operand(global, &store, &args.second)?);
+pub fn run(workspace: &Workspace, args: &Diff, output: Output) -> Result<()> {
+    let store = workspace.store()?;
+    let (first, second) = (operand(workspace, store, &args.first)?, operand(workspace, store, &args.second)?);
     let found = diff::images(first.side(), second.side(), &Known::default());
     let found = found.map_err(|e| Failure::failed("the images cannot be compared").because(&e))?;
     if output.json {
         let value = Value::object([
             ("first", Value::from(first.digest.to_string())),
             ("second", second.digest.to_string().into()),
-            ("differences", Value::Array(found.iter().map(value).collect())),
+            ("differences", Value::Array(found.iter().map(difference_json).collect())),
         ]);
         print_json(&value);
     } else {
         found.iter().for_each(|difference| println!("{}", visible(difference.to_string())));
-        look_into(&store, &first, &second, &found)?;
+        look_into(store, &first, &second, &found)?;
     }
     if first.digest == second.digest {
         output.note(&format!("equal: {}", first.digest));
@@ -61,28 +63,14 @@ pub fn run(global: &Global, args: &Diff, output: Output) -> Result<()> {
     .cause(format!("{} / {}", first.digest, second.digest)))
 }
 
-/// One difference for a script.
-pub fn value(difference: &Difference) -> Value {
-    let mut members = vec![("path", Value::from(difference.path.as_str()))];
-    if let Change::Content { part, offset, first, second, cause } = &difference.change {
-        members.push(("part", part.as_str().into()));
-        members.push(("offset", Value::Number(*offset as i64)));
-        members.push(("first", first.escape_ascii().to_string().into()));
-        members.push(("second", second.escape_ascii().to_string().into()));
-        members.push(("cause", cause.word().into()));
-    }
-    members.push(("text", difference.to_string().into()));
-    Value::object(members)
-}
-
 /// A file, a digest, or a package.
-fn operand(global: &Global, store: &Store, text: &str) -> Result<Operand> {
+fn operand(workspace: &Workspace, store: &Store, text: &str) -> Result<Operand> {
     if Path::new(text).is_file() {
         return unpack(store, Path::new(text));
     }
     let digest = match text.parse() {
         Ok(digest) => digest,
-        Err(_) => last_build(global, text)?,
+        Err(_) => last_build(workspace, text)?,
     };
     let blobs = store.home().join("blobs/sha256");
     let image = read_image(&blobs, &digest).map_err(|problem| {
@@ -94,11 +82,12 @@ fn operand(global: &Global, store: &Store, text: &str) -> Result<Operand> {
 }
 
 /// The image of a package's last build here.
-fn last_build(global: &Global, text: &str) -> Result<Digest> {
-    let mut engine = session::engine(global, &How::default(), false, Output::new(global))?;
-    let name = session::find(&engine.tree, text)?;
+fn last_build(workspace: &Workspace, text: &str) -> Result<Digest> {
+    let mut engine = workspace.engine(&BuildOptions::OFFLINE)?;
+    let name = workspace.lookup()?.find(text)?;
     engine.targets.insert(name.clone());
-    if global.application.is_some() && engine.finished(&name).is_ok_and(|built| built.is_none()) {
+    if workspace.application().is_some() && engine.finished(&name).is_ok_and(|built| built.is_none()) {
+        // Builds with and without --allow-network are kept apart, and either will do here.
         engine.options.network ^= true;
     }
     let built = engine.finished(&name)?;
@@ -132,10 +121,7 @@ fn unpack(store: &Store, file: &Path) -> Result<Operand> {
 }
 
 fn only_manifest(index: &Path) -> Option<Digest> {
-    let value = Value::parse(&fs::read(index).ok()?).ok()?;
-    let manifests = value.get("manifests")?.as_array()?;
-    let [manifest] = manifests else { return None };
-    manifest.get("digest")?.as_str()?.parse().ok()
+    Index::parse(&fs::read(index).ok()?)?.only_digest()
 }
 
 /// Lets diffoscope, if there is one, tell more of the first files that differ in content.

@@ -1,29 +1,26 @@
 //! `cairn doctor`: what this machine lacks, and the command that fixes it.
 
-use crate::args::Global;
-use crate::error::{Failure, Result, doing};
 use crate::output::Output;
-use crate::project::{self, Project};
-use crate::{session, sources};
 use cairn_build::drivers::Foreign;
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::hint::Scope;
 use cairn_core::json::Value;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
-use cairn_core::platform::Platform;
 use cairn_core::store::TempDir;
 use cairn_fetch::fetch::{client, debian, has_client, is_program};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
+use cairn_workspace::Workspace;
 use std::path::Path;
 
-pub fn run(global: &Global, output: Output) -> Result<()> {
-    let (store, place) = store(global);
+pub fn run(workspace: &Workspace, output: Output) -> Result<()> {
+    let (store, place) = store(workspace);
     let dir = place.as_ref().map_or(std::env::temp_dir(), |place| place.path().to_owned());
     let mut checks = probe(&dir);
-    if global.platform == Platform::Arm64 && global.platform != Platform::NATIVE {
+    if workspace.platform().is_emulated() {
         checks.push(cairn_sandbox::probe_emulation(&dir));
     }
-    checks.extend(sources(global));
+    checks.extend(sources(workspace));
     checks.extend([store, network()]);
     checks.extend(Foreign::ALL.map(engine));
     for check in &checks {
@@ -60,7 +57,7 @@ fn show(check: &Check, output: Output) {
 }
 
 /// Where each kind of source would come from.
-fn sources(global: &Global) -> Vec<Check> {
+fn sources(workspace: &Workspace) -> Vec<Check> {
     let name = "sources from Debian";
     let settings = match settings::mirrors() {
         Ok(settings) => settings,
@@ -68,7 +65,7 @@ fn sources(global: &Global) -> Vec<Check> {
     };
     let state = debian::state(
         settings.get(DEBIAN_MIRROR).map(String::as_str),
-        manages_without_apt(global).unwrap_or(true),
+        manages_without_apt(workspace).unwrap_or(true),
     );
     let mut checks = vec![Check { name, found: state.found, ok: state.ok, fix: state.fix }];
     for (registry, name) in [
@@ -92,18 +89,17 @@ fn sources(global: &Global) -> Vec<Check> {
 }
 
 /// Whether each of the tree's sources from Debian has some other place.
-fn manages_without_apt(global: &Global) -> Result<bool> {
-    let (tree, fetcher) = (session::read_tree(global)?, sources::fetcher(&Project::find(global)?)?);
+fn manages_without_apt(workspace: &Workspace) -> Result<bool> {
+    let (tree, fetcher) = (workspace.tree()?, workspace.fetcher()?);
     let mut sources = tree.packages.values().flat_map(|package| &package.needs.sources);
     Ok(sources.all(|(checksum, source)| fetcher.has_place_besides_debian(&source.url.to_string(), checksum)))
 }
 
 /// The store, and a folder in it: what its disk cannot do, no build can.
-fn store(global: &Global) -> (Check, Option<TempDir>) {
-    let opened = project::home(global).and_then(|home| {
-        let place = project::store(global)?.tmp_dir().map_err(doing("write to the store"))?;
-        Ok((home, place))
-    });
+fn store(workspace: &Workspace) -> (Check, Option<TempDir>) {
+    let opened = workspace
+        .store()
+        .and_then(|store| Ok((store.home(), store.tmp_dir().map_err(doing("write to the store"))?)));
     let (found, place, fix) = match opened {
         Ok((home, place)) => (home.display().to_string(), Some(place), None),
         Err(failure) => {
@@ -163,5 +159,8 @@ fn lacks(engine: Foreign) -> Option<(&'static str, &'static str)> {
     }
     // crun refuses to run where both control group hierarchies are mounted.
     let hybrid = Path::new("/sys/fs/cgroup/unified").exists();
-    (hybrid && !program("runc")).then_some(("crun cannot run here", "apt-get install runc"))
+    if hybrid && !program("runc") {
+        return Some(("crun cannot run here", "apt-get install runc"));
+    }
+    None
 }

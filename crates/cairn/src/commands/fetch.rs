@@ -5,56 +5,51 @@
 //! cairn fetch --all DIR   those of the whole tree, DIR/SHA256: for CAIRN_SOURCES, or to publish
 //! ```
 
-use crate::args::{Fetch, Global};
-use crate::error::{Failure, Result, doing};
+use crate::args::Fetch;
 use crate::output::{Meter, Output, print_json, redact};
-use crate::project::{self, Project};
-use crate::session;
-use crate::sources::{OTHER_LOCATION, StoreSources};
 use cairn_build::Sources as _;
 use cairn_build::emulator;
 use cairn_build::sources::SourceError;
 use cairn_core::digest::Digest;
-use cairn_core::graph;
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::Value;
 use cairn_core::parallel;
 use cairn_core::plan::Source;
-use cairn_core::platform::Platform;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::tree::Name;
 use cairn_fetch::fetch::MAX_DOWNLOADS;
 use cairn_fetch::settings;
+use cairn_workspace::Workspace;
+use cairn_workspace::names;
+use cairn_workspace::sources::{Needed, OTHER_LOCATION, needed};
 use rustix::fs::{FlockOperation, flock};
-use std::collections::BTreeSet;
 use std::fs;
-use std::sync::{Arc, Mutex};
+use std::path::Path;
+use std::sync::Mutex;
 
-pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
+pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
     if let Some(setting) = &args.set_mirror {
         output.note(&format!("Saved in {}", settings::remember(setting)?.display()));
         return Ok(());
     }
-    let project = Project::find(global)?;
-    let store = Arc::new(project::store(global)?);
-    let tree = session::tree(&project, &store)?;
-    let sources = StoreSources::new(&project, store.clone(), false)?.reporting(output);
+    let (tree, sources) = (workspace.tree()?, workspace.sources(false)?);
     let Some(folder) = &args.all else {
-        let targets = session::targets(&tree, &args.packages)?;
-        if global.platform == Platform::Arm64 && global.platform != Platform::NATIVE {
+        let targets = workspace.lookup()?.targets(&args.packages.names)?;
+        if workspace.platform().is_emulated() {
             sources
                 .fetch(&emulator::source(), &emulator::checksum(), &mut |_, _| {})
                 .map_err(doing("fetch the emulator"))?;
         }
-        session::fetch_pins(global, &store, &tree, &targets, false, output)?;
-        #[cfg(feature = "whole")]
+        workspace.provide_pins(tree, &targets, false)?;
         if let Some(dir) = &args.locks {
-            return super::application::write_locks(&store, &tree, dir);
+            workspace.write_locks(dir)?.iter().for_each(|(name, path)| show_context(name, path, output));
+            return Ok(());
         }
-        each(&needed(&tree, &targets)?, output, |digest, source, told| {
+        each(&needed(tree, &targets)?, output, |digest, source, told| {
             sources.fetch(&source.url, digest, told).map(drop)
         })?;
-        return if args.packages.names.is_empty() { session::whole(&tree) } else { Ok(()) };
+        return if args.packages.names.is_empty() { names::require_whole(tree) } else { Ok(()) };
     };
-    session::whole(&tree)?;
+    names::require_whole(tree)?;
     fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
     // Several stores may fill one directory.
     let lock = fs::File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
@@ -63,24 +58,9 @@ pub fn run(global: &Global, args: &Fetch, output: Output) -> Result<()> {
         flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
     }
     let all: Vec<Name> = tree.packages.keys().cloned().collect();
-    each(&needed(&tree, &all)?, output, |digest, source, told| {
+    each(&needed(tree, &all)?, output, |digest, source, told| {
         sources.publish(&source.url, digest, folder, told)
     })
-}
-
-/// A source, and the package that names it first.
-pub type Needed<'a> = (&'a Name, &'a Digest, &'a Source);
-
-/// The sources of packages and of all that they need, in build order, each once.
-pub fn needed<'a>(tree: &'a Tree, targets: &[Name]) -> Result<Vec<Needed<'a>>> {
-    let order = graph::order(tree, targets);
-    let order = order.map_err(|e| Failure::failed("the packages cannot be ordered").because(&e))?;
-    let packages = order.iter().filter_map(|node| tree.packages.get(&node.name));
-    let named = packages.flat_map(|package| {
-        package.needs.sources.iter().map(|(digest, source)| (&package.name, digest, source))
-    });
-    let mut seen = BTreeSet::new();
-    Ok(named.filter(|(_, digest, _)| seen.insert(**digest)).collect())
 }
 
 /// Brings each, and goes on where one fails: what has arrived is there the next time.
@@ -108,7 +88,10 @@ fn each(
             }
             *next += 1;
         }
-        meter.advance(1, 0);
+        match result {
+            Ok(()) => meter.advance(1, 0),
+            Err(_) => meter.fail(),
+        }
         result.err().map(|why| format!("{name}: {why}"))
     });
     let failed: Vec<String> = results.into_iter().flatten().collect();
@@ -130,5 +113,19 @@ fn show((name, digest, source): Needed<'_>, output: Output) {
         ]));
     } else {
         println!("{digest} {}", redact(&source.url.to_string()));
+    }
+}
+
+/// Docker's option for the dependencies of a lock file.
+fn show_context(name: &str, path: &Path, output: Output) {
+    let path = path.display().to_string();
+    if output.json {
+        print_json(&Value::object([
+            ("event", "build-context".into()),
+            ("name", name.into()),
+            ("path", path.into()),
+        ]));
+    } else {
+        println!("--build-context={name}={path}");
     }
 }

@@ -1,22 +1,21 @@
 //! `cairn graph` and `cairn why`.
 
-use crate::args::{Global, Graph, Why};
-use crate::error::{Failure, Result};
+use crate::args::{Graph, Why};
 use crate::output::{Output, print_json};
-use crate::session;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Tree};
-use std::collections::BTreeSet;
+use cairn_workspace::Workspace;
 
 /// Packages in build order, each with what it needs.
-pub fn graph(global: &Global, args: &Graph, output: Output) -> Result<()> {
-    let tree = session::read_tree(global)?;
-    let targets = session::targets(&tree, &args.packages)?;
+pub fn graph(workspace: &Workspace, args: &Graph, output: Output) -> Result<()> {
+    let tree = workspace.tree()?;
+    let targets = workspace.lookup()?.targets(&args.packages.names)?;
     if args.packages.names.is_empty() {
-        session::mention(&tree, output);
+        output.left_out(tree);
     }
-    let nodes = if args.users { users(&tree, &targets)? } else { order(&tree, &targets)? };
+    let nodes = if args.users { users(tree, &targets)? } else { order(tree, &targets)? };
     for node in nodes {
         if output.json {
             print_json(&Value::object([
@@ -36,12 +35,9 @@ pub fn graph(global: &Global, args: &Graph, output: Output) -> Result<()> {
 /// Everything that is built again when one of `changed` changes, in build order.
 fn users(tree: &Tree, changed: &[Name]) -> Result<Vec<graph::Node>> {
     let all: Vec<Name> = tree.packages.keys().cloned().collect();
-    let mut above: BTreeSet<Name> = changed.iter().cloned().collect();
     let mut nodes = order(tree, &all)?;
-    nodes.retain(|node| {
-        let needs_one = node.needs.iter().any(|need| above.contains(need));
-        needs_one && above.insert(node.name.clone()) || changed.contains(&node.name)
-    });
+    let affected = graph::affected(&nodes, changed.to_vec());
+    nodes.retain(|node| affected.contains(&node.name));
     Ok(nodes)
 }
 
@@ -50,10 +46,10 @@ fn order(tree: &Tree, targets: &[Name]) -> Result<Vec<graph::Node>> {
 }
 
 /// The shortest chain from the package that needs to the one that is needed.
-pub fn why(global: &Global, args: &Why, output: Output) -> Result<()> {
-    let tree = session::read_tree(global)?;
-    let (needed, by) = (session::find(&tree, &args.needed)?, session::find(&tree, &args.by)?);
-    let chain = graph::why(&tree, &by, &needed)
+pub fn why(workspace: &Workspace, args: &Why, output: Output) -> Result<()> {
+    let tree = workspace.tree()?;
+    let (needed, by) = (workspace.lookup()?.find(&args.needed)?, workspace.lookup()?.find(&args.by)?);
+    let chain = graph::why(tree, &by, &needed)
         .map_err(|e| Failure::failed("the packages cannot be ordered").because(&e))?;
     let Some(chain) = chain else {
         return Err(Failure::failed(format!("{by} does not need {needed}")).suggest(format!("graph {by}")));

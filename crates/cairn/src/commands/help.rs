@@ -1,7 +1,7 @@
 //! `cairn completions` and `cairn man`: derived from the command line's definition.
 
 use crate::args::{Cli, ShellName};
-use crate::error::{Result, doing};
+use cairn_core::failure::{Result, doing};
 use clap::CommandFactory;
 use clap_complete::Shell;
 use std::fs;

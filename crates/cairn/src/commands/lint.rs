@@ -1,31 +1,31 @@
 //! `cairn lint`: what a package does not do as the others do.
 
-use crate::args::{Global, How, Lint, Names};
-use crate::error::{Failure, Result};
-use crate::output::{Meter, Output, count, print_json};
-use crate::project::Project;
-use crate::session;
-use cairn_core::json::Value;
+use crate::args::{Lint, Names};
+use crate::output::{Meter, Output, count};
+use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::lint::shared_archives::SharedArchives;
 use cairn_packaging::lint::{Finding, assembly, definition, image, second_places, sources, unneeded};
+use cairn_workspace::BuildOptions;
+use cairn_workspace::Workspace;
+use serde_json::json;
 
-pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
+pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
     if args.unneeded {
-        return run_unneeded(global, &args.packages, output);
+        return run_unneeded(workspace, &args.packages, output);
     }
-    if let Some(chosen) = &global.application {
-        return run_application(global, &chosen.name, output);
+    if let Some(chosen) = workspace.application() {
+        return run_application(workspace, &chosen.name, output);
     }
-    let engine = session::engine(global, &How::default(), false, output)?;
+    let engine = workspace.engine(&BuildOptions::OFFLINE)?;
     let tree = &engine.tree;
-    let names = session::targets(tree, &args.packages)?;
+    let names = workspace.lookup()?.targets(&args.packages.names)?;
     let built = engine.finished_all(&names)?;
-    let (mut problems, mut unseen, mut unbuilt) = (0, Vec::new(), Vec::new());
+    let (mut problems, mut warnings, mut unseen, mut unbuilt) = (0, 0, Vec::new(), Vec::new());
     let archives = SharedArchives::new(tree);
-    let mirrors = crate::sources::mirrors(&Project::find(global)?)?;
+    let mirrors = workspace.mirrors()?;
     let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
     sources::scan_all(&packages, &engine.store, |total| {
         let meter = Meter::new(output, "Scanned", total);
@@ -51,8 +51,12 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
             .chain(second_places(package, &mirrors))
             .chain(sources.findings);
         for finding in found.chain(image.unwrap_or_default()) {
-            problems += 1;
-            report(package, &finding, output);
+            if finding.is_warning {
+                warnings += 1;
+            } else {
+                problems += 1;
+            }
+            report(package, &finding, finding.is_warning, output);
         }
         if !args.packages.names.is_empty() && sources.data > 0 {
             output.note(&format!(
@@ -71,50 +75,48 @@ pub fn run(global: &Global, args: &Lint, output: Output) -> Result<()> {
     if !unbuilt.is_empty() {
         output.note(&format!("Skipped the image checks for {}: not built yet", unbuilt.join(", ")));
     }
-    conclude(problems, &count(names.len(), "package"), output)
+    conclude(problems, warnings, &count(names.len(), "package"), output)
 }
 
 /// Builds the application if need be, since only its image is checked.
-fn run_application(global: &Global, name: &Name, output: Output) -> Result<()> {
-    let engine = session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
+fn run_application(workspace: &Workspace, name: &Name, output: Output) -> Result<()> {
+    let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let (package, targets) = (&engine.tree.packages[name], std::slice::from_ref(name));
-    session::fetch(global, &engine, targets, false, output)?;
-    let found = assembly::lint(&engine, package, &session::run(&engine, targets)?[0].record.image)?;
-    found.iter().for_each(|finding| report(package, finding, output));
-    conclude(found.len(), name.as_str(), output)
+    workspace.fetch(&engine, targets, false)?;
+    let found = assembly::lint(&engine, package, &engine.build(targets)?[0].record.image)?;
+    // These rules are as old as applications, so none is only a warning.
+    found.iter().for_each(|finding| report(package, finding, false, output));
+    conclude(found.len(), 0, name.as_str(), output)
 }
 
-fn conclude(problems: usize, checked: &str, output: Output) -> Result<()> {
-    match problems {
-        0 => {
-            output.note(&format!("Checked {checked}: no problems"));
-            Ok(())
-        }
-        n => Err(Failure::failed(format!("{} in {checked}", count(n, "problem")))),
+fn conclude(problems: usize, warnings: usize, checked: &str, output: Output) -> Result<()> {
+    match (problems, warnings) {
+        (0, 0) => output.note(&format!("Checked {checked}: no problems")),
+        (0, _) => output.note(&format!("Checked {checked}: {}", count(warnings, "warning"))),
+        _ => return Err(Failure::failed(format!("{} in {checked}", count(problems, "problem")))),
     }
+    Ok(())
 }
 
-fn report(package: &Package, finding: &Finding, output: Output) {
-    if !output.json {
-        println!("{}", visible(&finding.shown));
-        return;
-    }
-    let value = Value::object([
-        ("event", Value::from("finding")),
-        ("package", package.name.as_str().into()),
-        ("rule", finding.rule.into()),
-        ("place", finding.place.as_str().into()),
-        ("message", finding.message.as_str().into()),
-        ("hint", finding.hint.as_str().into()),
-    ]);
-    print_json(&value);
+fn report(package: &Package, finding: &Finding, is_warning: bool, output: Output) {
+    let event = json!({
+        "event": "finding",
+        "package": package.name,
+        "rule": finding.rule,
+        "place": finding.place,
+        "message": finding.message,
+        "hint": finding.hint,
+        "severity": if is_warning { "warning" } else { "error" },
+    });
+    output
+        .result(&format!("{}{}", if is_warning { "Warning: " } else { "" }, visible(&finding.shown)), event);
 }
 
-fn run_unneeded(global: &Global, names: &Names, output: Output) -> Result<()> {
-    let engine = session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
+fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<()> {
+    let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let mut count = 0;
-    for name in session::targets(&engine.tree, names)? {
-        let built = session::run(&engine, std::slice::from_ref(&name))?;
+    for name in workspace.lookup()?.targets(&names.names)? {
+        let built = engine.build(std::slice::from_ref(&name))?;
         let image = built.iter().find(|built| built.record.name == name).map(|built| built.record.image);
         let package = engine.tree.packages[&name].clone();
         for (span, dependency) in unneeded::dependencies(&package.recipe) {
@@ -130,17 +132,13 @@ fn run_unneeded(global: &Global, names: &Names, output: Output) -> Result<()> {
 }
 
 fn report_dependency(name: &Name, dependency: &str, needed: bool, output: Output) {
-    if output.json {
-        let value = Value::object([
-            ("event", Value::from("dependency")),
-            ("package", name.as_str().into()),
-            ("dependency", dependency.into()),
-            ("needed", Value::Bool(needed)),
-        ]);
-        print_json(&value);
-    } else if needed {
-        println!("needed      {name}: {dependency}");
+    let text = if needed {
+        format!("needed      {name}: {dependency}")
     } else {
-        println!("NOT NEEDED  {name}: {dependency}: without it the same image comes out");
-    }
+        format!("NOT NEEDED  {name}: {dependency}: without it the same image comes out")
+    };
+    output.result(
+        &text,
+        json!({"event": "dependency", "package": name, "dependency": dependency, "needed": needed}),
+    );
 }

@@ -1,16 +1,17 @@
 //! `cairn list` and `cairn show`: which packages there are, and what one of them is.
 
-use crate::args::{Global, How, List, Name as Named};
-use crate::error::{Result, doing};
+use crate::args::{List, Name as Named};
 use crate::output::{Output, count, duration, milliseconds, print_json, size, visible};
-use crate::session;
 use cairn_build::Engine;
 use cairn_core::digests::Entry;
+use cairn_core::failure::{Result, doing};
 use cairn_core::image::Config;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::tree::summary;
 use cairn_core::tree::{Configs, Name, Package};
+use cairn_workspace::BuildOptions;
+use cairn_workspace::Workspace;
 
 /// What a line is about.
 struct Listed<'a> {
@@ -22,11 +23,17 @@ struct Listed<'a> {
 }
 
 /// Every package, or those with all of the words in name or description.
-pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
-    let engine = session::engine(global, &How::default(), false, output)?;
+pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
+    let engine = workspace.engine(&BuildOptions::OFFLINE)?;
     let names: Vec<Name> = engine.tree.packages.keys().cloned().collect();
     if args.names {
-        names.iter().for_each(|name| println!("{name}"));
+        for name in &names {
+            if output.json {
+                print_json(&Value::object([("event", "name".into()), ("package", name.as_str().into())]));
+            } else {
+                println!("{name}");
+            }
+        }
         return Ok(());
     }
     let finished = engine.finished_all(&names)?;
@@ -64,7 +71,7 @@ pub fn list(global: &Global, args: &List, output: Output) -> Result<()> {
         );
         println!("{}", line.trim_end());
     }
-    session::mention(&engine.tree, output);
+    output.left_out(&engine.tree);
     output.note(&match found.len() {
         0 => "no package has these words in its name or description".to_owned(),
         number => format!("{}; cairn show NAME describes one", count(number, "package")),
@@ -95,10 +102,10 @@ fn members(listed: &Listed) -> Vec<(&'static str, Value)> {
 }
 
 /// One package: what it is, what it needs, how long it takes and how to run it.
-pub fn show(global: &Global, args: &Named, output: Output) -> Result<()> {
-    let engine = session::engine(global, &How::default(), false, output)?;
-    let name = session::find(&engine.tree, &args.name)?;
-    let (left, tasks) = session::unfinished(global, &engine, std::slice::from_ref(&name), false)?;
+pub fn show(workspace: &Workspace, args: &Named, output: Output) -> Result<()> {
+    let engine = workspace.engine(&BuildOptions::OFFLINE)?;
+    let name = workspace.lookup()?.find(&args.name)?;
+    let (left, tasks) = workspace.unfinished(&engine, std::slice::from_ref(&name), false)?;
     let listed = look(&engine, &name, left.is_empty())?;
     let bytes = bytes(&engine, &name)?;
     let origin = engine.finished(&name)?.map(|built| built.record.origin);

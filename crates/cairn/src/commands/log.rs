@@ -1,73 +1,99 @@
 //! `cairn log NAME`: what the last build of a package printed, and where its time goes.
 
-use crate::args::{Global, Log};
-use crate::commands::stage;
-use crate::error::{Failure, Result, doing, printing};
+use crate::args::Log;
+use crate::output::failure::printing;
+use crate::output::stage;
 use crate::output::{Output, print_json, visible};
-use crate::project::{self, Project};
-use crate::session;
 use cairn_build::logs::{self, Entry};
+use cairn_build::progress::Silent;
 use cairn_core::containerfile::Kind;
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::Value;
 use cairn_core::store::Store;
 use cairn_core::text;
 use cairn_core::tree::{Name, Package, Tree};
+use cairn_workspace::BuildOptions;
+use cairn_workspace::Workspace;
+use cairn_workspace::names;
 use rustix::fs::{FlockOperation, flock};
 use rustix::io::Errno;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
+use std::sync::Arc;
 use std::time::Duration;
 
 /// How often a log that grows is read.
 const PAUSE: Duration = Duration::from_millis(300);
 
-pub fn run(global: &Global, args: &Log, output: Output) -> Result<()> {
+pub fn run(workspace: &Workspace, args: &Log, output: Output) -> Result<()> {
     if args.times {
-        return stage::times(global, &args.name, output);
+        return times(workspace, &args.name, output);
     }
-    let store = project::store(global)?;
+    let store = workspace.store()?;
     // Outside a tree there are only whole names, and nobody to ask whether they are right.
-    let tree = Project::find(global).and_then(|project| session::tree(&project, &store));
-    let tree = tree.map(Tree::with_tests).ok();
-    let (named, stage) = args.name.split_once(':').map_or((&*args.name, None), |(a, b)| (a, Some(b)));
+    let tree = workspace.tree().ok().map(Arc::as_ref);
+    let operand = workspace.resolve(&args.name);
+    let (named, stage) = operand.split_once(':').map_or((&*operand, None), |(a, b)| (a, Some(b)));
     let name: Name = match (named.parse(), &tree) {
         (Ok(name), _) => name,
-        (Err(_), Some(tree)) => session::find(tree, named)?,
-        (Err(_), None) => crate::names::parse(named)?,
+        (Err(_), Some(_)) => workspace.lookup()?.find(named)?,
+        (Err(_), None) => names::parse(named)?,
     };
-    if stage.is_some() {
+    if let Some(stage) = stage {
+        let name = workspace.scope().application.map_or(name.to_string(), |chosen| chosen.directory);
         return Err(Failure::usage("logs are kept for whole packages")
             .suggest(format!("log {name} --all"))
-            .suggest(format!("log {name}:{} --times", stage.unwrap_or_default())));
+            .suggest(format!("log {name}:{stage} --times")));
     }
-    let kept_as = global.application.as_ref().map_or(global.platform.variant_of(&name), |chosen| {
+    let kept_as = workspace.application().map_or(workspace.platform().variant_of(&name), |chosen| {
         cairn_core::tree::application::log_name(&chosen.dir)
     });
     let list = || logs::list(&store.logs(), &kept_as).map_err(doing(format!("list the logs of {name}")));
     let mut entries = list()?;
     if entries.is_empty() {
-        return Err(none(&name, tree.as_ref()));
+        return Err(none(&name, tree));
     }
     if !args.all {
         entries.drain(..entries.len() - 1);
     }
     if output.json {
-        entries.iter().for_each(|entry| show_json(entry, &store));
+        entries.iter().for_each(|entry| show_json(entry, store));
         return Ok(());
     }
     for entry in &entries {
-        let mut log = open(entry, &store)?;
+        let mut log = open(entry, store)?;
         print(&mut log)?;
         if args.follow {
-            follow(&store, entry.clone(), log, list)?;
+            follow(store, entry.clone(), log, list)?;
         }
+    }
+    Ok(())
+}
+
+/// Prints how long each step took when it ran.
+fn times(workspace: &Workspace, text: &str, output: Output) -> Result<()> {
+    let mut engine = workspace.engine(&BuildOptions::OFFLINE)?;
+    engine.progress = Arc::new(Silent);
+    let (name, stage) = workspace.lookup()?.find_stage(text)?;
+    let part = engine.look(&name, stage.as_deref())?;
+    if part.steps.iter().all(|step| step.seconds.is_none()) {
+        return Err(Failure::failed(format!("no step of {text} has run on this machine"))
+            .suggest(format!("build {text}"))
+            .suggest(format!("build --no-cache {text}    # if it is built and gc forgot its steps")));
+    }
+    stage::show_times(&part, output);
+    if let Some(next) = part.steps.iter().find(|step| step.seconds.is_none()) {
+        output.note(&format!(
+            "the rest has not run on this machine, from {} on: cairn build {text}",
+            next.place
+        ));
     }
     Ok(())
 }
 
 /// Why there is no log.
 fn none(name: &Name, tree: Option<&Tree>) -> Failure {
-    if let Some(Err(unknown)) = tree.map(|tree| session::known(tree, name)) {
+    if let Some(Err(unknown)) = tree.map(|tree| names::require_readable(tree, name)) {
         return unknown;
     }
     let runs = |package: &Package| {

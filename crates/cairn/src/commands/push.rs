@@ -1,30 +1,25 @@
 //! `cairn push REGISTRY`: finished images to any registry.
 
-use crate::args::{Global, How, Push};
-use crate::commands::publish::select;
-use crate::commands::trust::{Context, warn_of_expiry};
-use crate::error::Result;
-use crate::output::{Output, print_json};
-use crate::session;
-use cairn_core::json::Value;
+use crate::args::Push;
+use crate::output::Output;
+use cairn_core::failure::Result;
 use cairn_publish::repository::Repository;
 use cairn_trust::collect;
+use cairn_workspace::Workspace;
+use serde_json::json;
 
-pub fn run(global: &Global, args: &Push, output: Output) -> Result<()> {
+pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
     let registry = Repository::parse(&args.registry)?;
-    let engine = session::engine(global, &How::default(), false, output)?;
-    let gate = Context::open(global)?.gate()?;
-    let selection = select(&engine, &gate, &args.packages, output)?;
+    let (gate, store) = (workspace.gate()?, workspace.store()?);
+    let selection = workspace.outgoing(&gate, &args.packages.names)?;
     let push_evidence = || {
-        if let Err(why) =
-            collect::bundle(&gate).and_then(|bundle| registry.push_evidence(&engine.store, &bundle))
-        {
+        if let Err(why) = collect::bundle(&gate).and_then(|bundle| registry.push_evidence(store, &bundle)) {
             output.warn(&format!("the signatures in the registry were not updated: {}", why.line()));
         }
     };
-    if (!args.packages.names.is_empty() || selection.outgoing.is_empty())
-        && let Err(why) = selection.require_all()
-    {
+    // Without names, whatever passes the gate is pushed, provided that something does.
+    let needs_all = !args.packages.names.is_empty() || selection.outgoing.is_empty();
+    if needs_all && let Err(why) = selection.require_all() {
         // Users of this registry must still hear of a dispute or a withdrawal.
         if gate.judge().is_ok() && registry.has_evidence() {
             push_evidence();
@@ -38,22 +33,14 @@ pub fn run(global: &Global, args: &Push, output: Output) -> Result<()> {
         for tag in outgoing.tags() {
             let reference = format!("{repository}:{tag}");
             output.note(&format!("{reference} …"));
-            registry.push(&engine.store, outgoing, &repository, &tag)?;
-            if output.json {
-                print_json(&Value::object([
-                    ("event", Value::from("pushed")),
-                    ("package", record.name.as_str().into()),
-                    ("image", record.image.to_string().into()),
-                    ("reference", reference.into()),
-                ]));
-            } else {
-                println!("{} {reference}", record.image);
-            }
+            registry.push(store, outgoing, &repository, &tag)?;
+            let event = json!({"event": "pushed", "package": record.name, "image": record.image, "reference": reference});
+            output.result(&format!("{} {reference}", record.image), event);
         }
     }
     if gate.judge().is_ok() {
         push_evidence();
-        warn_of_expiry(&gate, output);
+        workspace.warn_of_expiry(&gate);
     }
     Ok(())
 }

@@ -6,33 +6,30 @@
 //!          /2/                    the store of the second: another engine
 //! ```
 
-use crate::args::{Global, Reproduce, SameName, With};
-use crate::commands::diff;
-use crate::error::{Failure, Kind, Result, doing};
+use crate::args::{Reproduce, With};
+use crate::output::difference_json;
 use crate::output::{Output, print_json, visible};
-use crate::project::Project;
-use crate::session;
 use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::second_site::Elsewhere;
 use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
-use cairn_build::reproduce::{ReproduceError, Reproduced, Same, ledger, recorded};
+use cairn_build::reproduce::{ReproduceError, Reproduced, ledger, recorded};
 use cairn_build::{Built, Engine};
+use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::graph;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
+use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Builds again and compares, image by image.
-pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
-    let mut engine = session::engine(global, &args.how, false, output)?;
-    let mut targets = session::targets(&engine.tree, &args.packages)?;
-    let root = Project::find(global)?.root;
-    let recorded = args
-        .record
-        .then(|| ledger::read(&root))
-        .transpose()
-        .map_err(doing(format!("read {}", ledger::FILE)))?;
+pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()> {
+    let mut engine = workspace.engine(&args.engine_args.options())?;
+    let mut targets = workspace.lookup()?.targets(&args.packages.names)?;
+    let root = workspace.root()?;
+    let record_in = if args.record { Some(root) } else { None };
+    let recorded =
+        record_in.map(ledger::read).transpose().map_err(doing(format!("read {}", ledger::FILE)))?;
     let witnesses = Witnesses {
         named: named_engines(args).collect(),
         auto: !args.once && args.with.contains(&With::Auto),
@@ -41,9 +38,8 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         quiet: output.quiet || output.json,
     };
     require_engines(&witnesses)?;
-    session::fetch(global, &engine, &targets, args.how.offline, output)?;
+    workspace.fetch(&engine, &targets, args.engine_args.offline)?;
     if args.once {
-        let record_in = args.record.then_some(root.as_path());
         let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same, record_in)?;
         for result in equal {
             show(&result, output);
@@ -67,7 +63,7 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
     // The second build is offline, and the store may have a finished image without its sources.
     let rebuilt = if args.all { &needed } else { &targets };
     let packages: Vec<_> = rebuilt.iter().filter_map(|name| engine.tree.packages.get(name)).collect();
-    session::download(global, &engine, &packages, args.how.offline, output)?;
+    workspace.download(&engine, &packages, args.engine_args.offline)?;
     let mut names: Vec<String> = Vec::new();
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
@@ -81,7 +77,7 @@ pub fn run(global: &Global, args: &Reproduce, output: Output) -> Result<()> {
         names.extend(different.map(|result| result.first.record.name.to_string()));
         results.iter().for_each(|(_, result)| show(result, output));
         if args.record {
-            record(&root, &results, &names)?;
+            record(root, &results, &names)?;
         }
     }
     names.dedup();
@@ -141,7 +137,7 @@ fn show(result: &Reproduced, output: Output) {
             ("equal", Value::Bool(result.is_equal())),
             ("first", first.to_string().into()),
             ("second", result.second.to_string().into()),
-            ("differences", Value::Array(result.differences.iter().map(diff::value).collect())),
+            ("differences", Value::Array(result.differences.iter().map(difference_json).collect())),
         ]);
         print_json(&value);
     } else if result.is_equal() {
@@ -156,23 +152,9 @@ fn show(result: &Reproduced, output: Output) {
 
 fn failed(error: &ReproduceError, elsewhere: &Elsewhere) -> Failure {
     if let ReproduceError::Build(error) = error {
-        return session::failure(error);
+        return Failure::from(error);
     }
     Failure::failed("the packages could not be built again")
         .because(error)
         .hint(format!("its logs are kept in {}", elsewhere.store(1).join("logs").display()))
-}
-
-impl From<SameName> for Same {
-    fn from(name: SameName) -> Same {
-        match name {
-            SameName::User => Same::User,
-            SameName::Clock => Same::Clock,
-            SameName::Directories => Same::Directories,
-            SameName::Cpus => Same::Cpus,
-            SameName::Hostname => Same::Hostname,
-            SameName::Addresses => Same::Addresses,
-            SameName::Kernel => Same::Kernel,
-        }
-    }
 }

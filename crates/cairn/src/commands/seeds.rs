@@ -1,25 +1,21 @@
 //! `cairn seeds NAME`: the opaque bytes that an image rests on.
 
-use crate::args::{Global, Seeds};
-use crate::error::Result;
+use crate::args::Seeds;
 use crate::output::{Output, count, print_json};
-use crate::session;
-#[cfg(feature = "whole")]
-pub(super) use cairn_build::seeds::lines;
 use cairn_build::seeds::{Below, Opaque, below, sum};
+use cairn_core::failure::Result;
 use cairn_core::json::Value;
 use cairn_core::platform::Platform;
+use cairn_workspace::Workspace;
 
-pub fn run(global: &Global, args: &Seeds, output: Output) -> Result<()> {
-    let tree = session::read_tree(global)?;
-    let target = session::find(&tree, &args.name)?;
-    let mut below = below(&tree, &target)?;
-    if global.platform == Platform::Arm64 {
-        below.add_cross(&tree, &session::read_tree(&global.on(Platform::Amd64)).unwrap_or_default())?;
+pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
+    let tree = workspace.tree()?;
+    let target = workspace.lookup()?.find(&args.name)?;
+    let mut below = below(tree, &target)?;
+    if workspace.platform() == Platform::Arm64 {
+        below.add_cross(tree, &workspace.on(Platform::Amd64).tree().cloned().unwrap_or_default())?;
     }
-    #[cfg(feature = "whole")]
-    let below = super::application::through_pins(global, below)?;
-    let Below { found, definitions } = below;
+    let Below { found, definitions } = workspace.seeds_through_pins(below)?;
     found.iter().for_each(|opaque| show(opaque, output));
     if !output.json {
         println!("{}", sum(&found));

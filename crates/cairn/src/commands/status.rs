@@ -1,19 +1,21 @@
 //! `cairn status`: what is due, from whom, what expires when, and what to type next.
 
-use crate::args::{self, Global};
-use crate::commands::trust::summary::{Change, abridge, tally, totals};
-use crate::commands::trust::{Context, proposal, reader};
-use crate::error::Result;
-use crate::output::{Output, print_json, visible};
-use crate::session;
+use crate::args::{self};
+use crate::output::summary::{abridge, impact_json, impact_lines, tally, totals};
+use crate::output::{Output, visible};
 use cairn_core::date;
-use cairn_core::json::Value;
+use cairn_core::failure::Result;
+use cairn_core::store::Store;
 use cairn_core::text::quote;
 use cairn_publish::receipt::Receipt;
 use cairn_sign::agenda::{Agenda, Duty};
+use cairn_sign::signer::current_person;
 use cairn_trust::expiry::{Deadline, Expiring};
 use cairn_trust::gate::Gate;
 use cairn_trust::verdict::Status;
+use cairn_workspace::Workspace;
+use cairn_workspace::trust::Impact;
+use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// So many lines of each list fit on one screen.
@@ -24,89 +26,92 @@ struct Screen {
     verdicts: Vec<Status>,
     /// What is wrong beyond missing signatures.
     problem: Option<String>,
-    change: Option<Change>,
+    change: Option<Impact>,
     agenda: Agenda,
     /// By person.
     next: BTreeMap<String, Vec<String>>,
 }
 
-pub fn run(global: &Global, args: &args::Status, output: Output) -> Result<()> {
-    let context = Context::open(global)?;
-    session::mention(&context.tree, output);
-    let opened = context.gate();
+pub fn run(workspace: &Workspace, args: &args::Status, output: Output) -> Result<()> {
+    output.left_out(workspace.tree()?);
+    // Unlike a fault in trust/, this one is not something to report and go on from.
+    workspace.digests()?;
+    let opened = workspace.gate();
     let (mut screen, mut me) = (Screen::default(), args.person.clone());
     if let Ok(gate) = &opened {
         gate.judge_all();
-        me = reader(gate, me.as_deref())?.or(me);
+        me = current_person(gate, me.as_deref())?.or(me);
         screen.verdicts = gate.recorded().keys().map(|name| gate.verdict(name).status()).collect();
-        screen.change =
-            Change::find(global, gate, &context.tree, &context.store, context.names(&args.names)?)?;
+        screen.change = workspace.impact(gate, workspace.lookup()?.find_all(&args.names)?)?;
         let refused = gate.recorded().keys().find(|name| gate.verdict(name).status() == Status::Refused);
         screen.problem = refused.map(|name| format!("{name} is refused: {}", gate.verdict(name).summary()));
     }
     let signed = opened.as_ref().ok().filter(|gate| gate.judge().is_ok());
     screen.agenda = match (signed, &opened) {
-        (Some(gate), _) => {
-            Agenda::of_tree(&proposal(global, &context.project)?, gate, &context.store, me.as_deref())?
+        (Some(gate), _) => Agenda::of_tree(&workspace.proposal()?, gate, workspace.store()?, me.as_deref())?,
+        (None, Ok(_)) if !workspace.root()?.join("trust/root").exists() => {
+            Agenda::of_ceremony(workspace.root()?)?
         }
-        (None, Ok(_)) if !context.project.root.join("trust/root").exists() => {
-            Agenda::of_ceremony(&context.project.root)?
-        }
-        (None, Ok(_)) => Agenda::of_root(&proposal(global, &context.project)?),
+        (None, Ok(_)) => Agenda::of_root(&workspace.proposal()?),
         (None, Err(failure)) => {
             screen.problem = Some(format!("Nothing is trusted: {}", failure.causes.join("; ")));
             // Signing cannot repair a rollback.
-            let proposal = proposal(global, &context.project)
-                .ok()
-                .filter(|proposal| proposal.accepted.is_some() || proposal.is_first_ceremony());
-            proposal
-                .as_ref()
-                .map(Agenda::of_root)
-                .filter(|agenda| !agenda.tasks.is_empty())
-                .ok_or_else(|| failure.clone())?
+            let agenda = match workspace.proposal() {
+                Ok(proposal) if proposal.accepted.is_some() || proposal.is_first_ceremony() => {
+                    Agenda::of_root(&proposal)
+                }
+                _ => Agenda::default(),
+            };
+            if agenda.tasks.is_empty() {
+                return Err(failure.clone());
+            }
+            agenda
         }
     };
-    screen.next = next(&context, signed, &screen.agenda, me.as_deref());
-    if output.json {
-        print_json(&screen.json());
-    } else {
-        println!("{}", visible(screen.lines().join("\n")));
-    }
+    screen.next = next(workspace, signed, &screen.agenda, me.as_deref())?;
+    output.result(&visible(screen.lines().join("\n")), screen.json());
     Ok(())
 }
 
 /// The commands of `me`, or else of everybody.
 fn next(
-    context: &Context,
+    workspace: &Workspace,
     gate: Option<&Gate>,
     agenda: &Agenda,
     me: Option<&str>,
-) -> BTreeMap<String, Vec<String>> {
+) -> Result<BTreeMap<String, Vec<String>>> {
+    let store: &Store = workspace.store()?;
+    // What this store has built says nothing about other people.
+    let own_store = if me.is_some() { Some(store) } else { None };
     let everybody = agenda.tasks.iter().flat_map(|task| &task.people).map(String::as_str);
     let mut people: BTreeSet<&str> = me.map_or_else(|| everybody.collect(), |me| [me].into());
-    people.extend(people.is_empty().then_some("YOUR-NAME"));
+    if people.is_empty() {
+        people.insert("YOUR-NAME");
+    }
     let mut next = BTreeMap::new();
     for person in people {
-        let for_images =
-            || gate.map(|gate| agenda.commands(gate, person, me.map(|_| &context.store))).unwrap_or_default();
-        next.insert(
-            person.to_owned(),
-            agenda.root_command(person).map_or_else(for_images, |command| vec![command]),
-        );
+        let commands = match (agenda.root_command(person), gate) {
+            (Some(command), _) => vec![command],
+            (None, Some(gate)) => agenda.commands(gate, person, own_store),
+            (None, None) => Vec::new(),
+        };
+        next.insert(person.to_owned(), commands);
     }
     let here = next.entry(me.unwrap_or("this machine").to_owned()).or_default();
-    if let Some((gate, receipt)) = gate.zip(Receipt::read(&context.store, &context.project.root))
+    if let Some((gate, receipt)) = gate.zip(Receipt::read(workspace.store()?, workspace.root()?))
         && receipt.is_outdated(gate)
     {
         // Users hear of objections before anything else is done.
-        let has = |image| context.store.has_blob(image);
+        let has = |image| store.has_blob(image);
         let lacks_some =
             gate.recorded().iter().any(|(name, image)| gate.verdict(name).is_trusted() && !has(image));
-        let build = lacks_some.then(|| "cairn build".to_owned());
-        here.splice(..0, build.into_iter().chain([format!("cairn publish {}", quote(&receipt.directory))]));
+        here.insert(0, format!("cairn publish {}", quote(&receipt.directory)));
+        if lacks_some {
+            here.insert(0, "cairn build".to_owned());
+        }
     }
     next.retain(|_, commands| !commands.is_empty());
-    next
+    Ok(next)
 }
 
 impl Screen {
@@ -123,10 +128,12 @@ impl Screen {
     }
 
     fn lines(&self) -> Vec<String> {
-        let mut lines: Vec<String> =
-            (!self.verdicts.is_empty()).then(|| totals(self.verdicts.iter().copied())).into_iter().collect();
+        let mut lines = Vec::new();
+        if !self.verdicts.is_empty() {
+            lines.push(totals(self.verdicts.iter().copied()));
+        }
         lines.extend(self.problem.clone());
-        lines.extend(self.change.iter().flat_map(Change::lines));
+        lines.extend(self.change.iter().flat_map(impact_lines));
         let due = self.due().into_iter().map(|((duty, text, people), packages)| {
             let packages =
                 if packages.is_empty() { String::new() } else { format!(": {}", abridge(&packages, 3)) };
@@ -158,39 +165,32 @@ impl Screen {
     }
 
     fn json(&self) -> Value {
-        let images = tally(self.verdicts.iter().copied())
-            .into_iter()
-            .map(|(status, number)| (status.name(), Value::Number(number as i64)));
+        let images =
+            tally(self.verdicts.iter().copied()).into_iter().map(|(status, number)| (status.name(), number));
         let due = self.due().into_iter().map(|((duty, text, people), packages)| {
-            Value::object([
-                ("kind", Value::from(duty.name())),
-                ("text", text.into()),
-                ("people", Value::strings(people)),
-                ("packages", Value::strings(packages)),
-            ])
+            json!({"kind": duty.name(), "text": text, "people": people, "packages": packages})
         });
-        Value::object([
-            ("event", Value::from("status")),
-            ("images", Value::object(images)),
-            ("problem", self.problem.clone().map_or(Value::Null, Value::from)),
-            ("change", self.change.as_ref().map_or(Value::Null, Change::json)),
-            ("due", Value::Array(due.collect())),
-            ("expires", Value::Array(self.agenda.deadlines.iter().map(deadline).collect())),
-            (
-                "next",
-                Value::object(self.next.iter().map(|(person, commands)| (person, Value::strings(commands)))),
-            ),
-        ])
+        json!({
+            "event": "status",
+            "images": Value::from_iter(images),
+            "problem": self.problem,
+            "change": self.change.as_ref().map(impact_json),
+            "due": Vec::from_iter(due),
+            "expires": Vec::from_iter(self.agenda.deadlines.iter().map(deadline)),
+            "next": self.next,
+        })
     }
 }
 
 fn section(lines: &mut Vec<String>, heading: &str, items: Vec<String>) {
-    lines.extend((!items.is_empty()).then(|| format!("\n{heading}")));
+    if items.is_empty() {
+        return;
+    }
+    lines.push(format!("\n{heading}"));
     lines.extend(items.iter().take(MOST_LINES).map(|item| format!("  {item}")));
-    lines.extend(
-        (items.len() > MOST_LINES)
-            .then(|| format!("  and {} more (--json has all)", items.len() - MOST_LINES)),
-    );
+    if items.len() > MOST_LINES {
+        lines.push(format!("  and {} more (--json has all)", items.len() - MOST_LINES));
+    }
 }
 
 fn deadline(deadline: &Deadline) -> Value {
@@ -200,11 +200,6 @@ fn deadline(deadline: &Deadline) -> Value {
         Expiring::Key(person) => ("key", person.clone()),
         Expiring::Votes(package) => ("votes", package.to_string()),
     };
-    Value::object([
-        ("kind", Value::from(kind)),
-        ("name", name.into()),
-        ("date", date::show(deadline.at).into()),
-        ("days", deadline.days_left.into()),
-        ("due", deadline.is_due.into()),
-    ])
+    let date = date::show(deadline.at);
+    json!({"kind": kind, "name": name, "date": date, "days": deadline.days_left, "due": deadline.is_due})
 }

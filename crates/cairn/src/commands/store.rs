@@ -1,17 +1,16 @@
 //! `cairn gc` and `cairn fsck`.
 
-use crate::args::{Fsck, Gc, Global, How};
-use crate::error::{Failure, Result, doing};
+use crate::args::{Fsck, Gc};
 use crate::output::{Output, count, print_json, size, visible};
-use crate::project::{self, Project};
-use crate::session;
-use cairn_build::gc::{Policy, collect};
+use cairn_build::gc::Policy;
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::Value;
 use cairn_core::store::Examined;
+use cairn_workspace::Workspace;
 
 /// Compares everything in the store with its hash.
-pub fn fsck(global: &Global, args: &Fsck, output: Output) -> Result<()> {
-    let store = project::store(global)?;
+pub fn fsck(workspace: &Workspace, args: &Fsck, output: Output) -> Result<()> {
+    let store = workspace.store()?;
     let Examined { things, problems } = store.examine().map_err(doing("read the store"))?;
     for problem in &problems {
         if output.json {
@@ -39,13 +38,10 @@ pub fn fsck(global: &Global, args: &Fsck, output: Output) -> Result<()> {
 }
 
 /// Removes what no package tree that uses the store needs as it is now.
-pub fn gc(global: &Global, args: &Gc, output: Output) -> Result<()> {
-    let own = Project::find(global)?;
-    // With the tests: what they gave is kept, too.
-    let engine = session::engine_on(global, &How::default(), false, output, |tree| Ok(tree.with_tests()))?;
+pub fn gc(workspace: Workspace, args: &Gc, output: Output) -> Result<()> {
     let policy =
         Policy { dry_run: args.dry_run, keep_days: args.keep_days, forget_missing: args.forget_missing };
-    let freed = collect(engine, &own.root, &policy, &output)?;
+    let freed = workspace.collect_garbage(&policy)?;
     if output.json {
         let number = |n: u64| Value::Number(i64::try_from(n).unwrap_or(i64::MAX));
         let (removed, bytes) = (number(freed.items), number(freed.bytes));

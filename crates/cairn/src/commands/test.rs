@@ -5,13 +5,14 @@
 //! sandbox, logs and step cache of a build: an unchanged test of an unchanged image is
 //! not run again. `--upstream` does the same with `upstream-test`.
 
-use crate::args::{Global, Test};
-use crate::error::{Failure, Result};
+use crate::args::Test;
 use crate::output::{Output, duration, print_json, visible};
-use crate::session;
 use cairn_build::{Attempt, Engine};
+use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, TEST, UPSTREAM_TEST};
+use cairn_workspace::Workspace;
+use cairn_workspace::names;
 
 /// How the test of one package ended.
 enum Outcome {
@@ -43,10 +44,10 @@ impl Wanted {
     }
 }
 
-pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
-    let mut engine = session::engine_on(global, &args.how, false, output, |tree| Ok(tree.with_tests()))?;
+pub fn run(workspace: &Workspace, args: &Test, output: Output) -> Result<()> {
+    let mut engine = workspace.engine(&args.engine_args.options())?;
     engine.options.retest = args.again;
-    let names = session::targets(&engine.tree, &args.packages)?;
+    let names = workspace.lookup()?.targets(&args.packages.names)?;
     let mut wanted: Vec<Wanted> = names.iter().map(|name| Wanted::new(name, args.upstream)).collect();
     let tests: Vec<Name> =
         wanted.iter().map(|one| one.test.clone()).filter(|test| exists(&engine, test)).collect();
@@ -54,8 +55,8 @@ pub fn run(global: &Global, args: &Test, output: Output) -> Result<()> {
     if args.upstream && args.packages.names.is_empty() && !tests.is_empty() {
         wanted.retain(|one| tests.contains(&one.test));
     }
-    tests.iter().try_for_each(|test| session::known(&engine.tree, test))?;
-    session::try_fetch(global, &engine, &tests, args.how.offline, output)?;
+    tests.iter().try_for_each(|test| names::require_readable(&engine.tree, test))?;
+    workspace.try_fetch(&engine, &tests, args.engine_args.offline)?;
     let attempt = engine.attempt(&tests)?;
     let mut wrong = Vec::new();
     for one in &wanted {
@@ -83,7 +84,7 @@ fn exists(engine: &Engine, test: &Name) -> bool {
 
 fn outcome(engine: &Engine, Wanted { test, file, .. }: &Wanted, attempt: &Attempt) -> Outcome {
     if let Some(built) = attempt.built.iter().find(|built| built.record.name == *test) {
-        return Outcome::Passed((!built.cached).then_some(built.seconds));
+        return Outcome::Passed(if built.cached { None } else { Some(built.seconds) });
     }
     match attempt.failed.iter().find(|(failed, _)| failed == test) {
         Some((_, error)) => Outcome::Failed(error.to_string()),

@@ -1,11 +1,9 @@
 //! `cairn update`: fixes and newer versions, from a list of them to tested commits.
 
-use crate::args::{Global, How, Update};
-use crate::error::{Failure, Result};
+use crate::args::Update;
 use crate::output::{Output, count, print_json};
-use crate::project::{self, Project};
-use crate::{session, sources};
 use cairn_build::Engine;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::text::visible_line;
 use cairn_core::tree::{Name, Package};
@@ -16,17 +14,17 @@ use cairn_packaging::update::edit::{Change, changes};
 use cairn_packaging::update::plan::Edit;
 use cairn_packaging::update::relock;
 use cairn_packaging::{Context, mirror_table};
+use cairn_workspace::BuildOptions;
+use cairn_workspace::Workspace;
+use serde_json::json;
 use std::collections::BTreeSet;
 
-pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
-    let project = Project::find(global)?;
-    let store = project::store(global)?;
-    let (tree, fetcher) = (session::tree(&project, &store)?, sources::fetcher(&project)?);
-    let context =
-        Context { root: &project.root, tree: &tree, store: &store, fetcher: &fetcher, report: &output };
+pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
+    let context = workspace.packager()?;
+    let tree = context.tree;
     let named = !args.packages.names.is_empty();
     let names: Vec<Name> = if named {
-        session::targets(&tree, &args.packages)?
+        workspace.lookup()?.targets(&args.packages.names)?
     } else {
         tree.packages.keys().chain(tree.broken.keys()).cloned().collect()
     };
@@ -34,18 +32,19 @@ pub fn run(global: &Global, args: &Update, output: Output) -> Result<()> {
     if let Some(file) = &args.lock {
         for package in packages {
             let (files, changed) = relock(&context, package, file, args.omit_dev)?;
-            println!("{} {files} files, {changed} lines changed", package.name);
+            let event =
+                json!({"event": "relocked", "package": package.name, "files": files, "changed": changed});
+            output.result(&format!("{} {files} files, {changed} lines changed", package.name), event);
         }
         return Ok(());
     }
     if args.mirrors {
         return complete_mirrors(&context, &packages, output);
     }
-    let watch = |engine: &mut Engine| drop(session::watch(engine, &project, output));
+    let watch = |engine: &mut Engine| workspace.watch(engine);
     let mode = if args.commit {
-        require_clean(&project.root)?;
-        let Engine { store, sources, options, .. } =
-            session::engine(global, &How { offline: false, ..How::default() }, false, output)?;
+        require_clean(workspace.root()?)?;
+        let Engine { store, sources, options, .. } = workspace.engine(&BuildOptions::ONLINE)?;
         Mode::Commit(Box::new(Builder { store, sources, options, watch: &watch }))
     } else if args.write {
         Mode::Write
@@ -133,11 +132,7 @@ fn complete_mirrors(context: &Context<'_>, packages: &[&Package], output: Output
 
 fn remark(event: &str, package: &Name, message: &str, output: Output) {
     if output.json {
-        print_json(&Value::object([
-            ("event", Value::from(event)),
-            ("package", package.as_str().into()),
-            ("message", message.into()),
-        ]));
+        print_json(&Value::of(&json!({"event": event, "package": package, "message": message})));
     }
     output.note(&format!("{package}: {message}"));
 }
@@ -155,19 +150,13 @@ fn show(edit: &Edit, is_fix: bool, output: Output) {
         }
         return;
     }
-    let line = |line: &Change<'_>| {
-        Value::object([
-            ("line", Value::Number(line.number as i64)),
-            ("old", line.old.into()),
-            ("new", line.new.into()),
-        ])
-    };
-    print_json(&Value::object([
-        ("event", Value::from("update")),
-        ("package", edit.package.as_str().into()),
-        ("from", edit.from.as_str().into()),
-        ("version", edit.to.as_str().into()),
-        ("fixes", Value::Bool(is_fix)),
-        ("lines", Value::Array(changes(&edit.old_text, &edit.text).iter().map(line).collect())),
-    ]));
+    let line = |line: &Change<'_>| json!({"line": line.number, "old": line.old, "new": line.new});
+    print_json(&Value::of(&json!({
+        "event": "update",
+        "package": edit.package,
+        "from": edit.from,
+        "version": edit.to,
+        "fixes": is_fix,
+        "lines": Vec::from_iter(changes(&edit.old_text, &edit.text).iter().map(line)),
+    })));
 }

@@ -3,6 +3,7 @@
 //! Every object has `event`; the other members are those of the event. Members are
 //! only ever added, so a script may rely on those it knows.
 
+use cairn_build::diff::{Change, Difference};
 use cairn_build::progress::{Event, Step};
 use cairn_core::json::Value;
 
@@ -92,4 +93,18 @@ pub fn members(step: &Step) -> Vec<(&'static str, Value)> {
         ("steps", Value::Number(step.total as i64)),
         ("text", step.text.as_str().into()),
     ]
+}
+
+/// One difference between two images.
+pub fn difference_json(difference: &Difference) -> Value {
+    let mut members = vec![("path", Value::from(difference.path.as_str()))];
+    if let Change::Content { part, offset, first, second, cause } = &difference.change {
+        members.push(("part", part.as_str().into()));
+        members.push(("offset", Value::Number(*offset as i64)));
+        members.push(("first", first.escape_ascii().to_string().into()));
+        members.push(("second", second.escape_ascii().to_string().into()));
+        members.push(("cause", cause.word().into()));
+    }
+    members.push(("text", difference.to_string().into()));
+    Value::object(members)
 }

@@ -7,11 +7,11 @@
 //!   1 of 9 packages · about 11 m 40 s left · Ctrl-C is safe, the next run continues
 //! ```
 
-use super::estimate::{Prospect, Tasks};
 use super::{duration, size, visible};
 use cairn_build::Progress;
 use cairn_build::progress::{Event, Step};
 use cairn_core::tree::Name;
+use cairn_workspace::estimate::{Estimator, Tasks};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{Read as _, Seek as _, SeekFrom, Write as _};
@@ -35,7 +35,7 @@ pub struct Live {
 
 struct State {
     colours: bool,
-    prospect: Prospect,
+    estimator: Estimator,
     tasks: Tasks,
     running: BTreeMap<Name, Running>,
     done: usize,
@@ -51,10 +51,10 @@ struct Running {
 }
 
 impl Live {
-    pub fn new(colours: bool, prospect: Prospect) -> Live {
+    pub fn new(colours: bool, estimator: Estimator) -> Live {
         let state = Arc::new(Mutex::new(State {
             colours,
-            prospect,
+            estimator,
             tasks: Tasks::default(),
             running: BTreeMap::new(),
             done: 0,
@@ -156,7 +156,7 @@ impl State {
             Event::Planned { packages, estimates } => {
                 // Until now sources were fetched.
                 self.running.clear();
-                self.tasks = self.prospect.tasks(packages, estimates);
+                self.tasks = self.estimator.tasks(packages, estimates);
                 self.done = 0;
             }
             Event::PackageStarted { package } => self.doing(package, "starting".to_owned()),
@@ -278,7 +278,7 @@ impl State {
     fn summary(&self) -> String {
         let spent = |name: &Name| self.running.get(name).map_or(0.0, |r| r.since.elapsed().as_secs_f64());
         let left = self.tasks.left(spent);
-        let mut parts = vec![format!("  {} of {} packages", self.done, self.tasks.len())];
+        let mut parts = vec![format!("  {} of {} packages", self.done, self.tasks.count())];
         if left > 0.0 {
             parts.push(format!("about {} left", duration(left)));
         }

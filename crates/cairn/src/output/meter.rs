@@ -15,6 +15,7 @@ pub struct Meter {
 #[derive(Default)]
 struct State {
     done: usize,
+    failed: usize,
     bytes: u64,
     /// When the last line was shown, counted from the start.
     shown: Duration,
@@ -38,14 +39,28 @@ impl Meter {
             return;
         }
         state.shown = elapsed;
-        let mut line =
-            format!("{} {} of {} sources, {}", self.verb, state.done, self.total, size(state.bytes));
-        if (1..self.total).contains(&state.done) {
-            let left = elapsed.as_secs_f64() * (self.total - state.done) as f64 / state.done as f64;
-            line += &format!(", about {} left", duration(left));
-        }
+        let line = self.line(&state, elapsed);
         state.on_screen = self.output.live;
         if self.output.live { eprint!("\x1b[K{line}\r") } else { eprintln!("{line}") }
+    }
+
+    /// Counts a source that could not be had.
+    pub fn fail(&self) {
+        self.lock().failed += 1;
+        self.advance(0, 0);
+    }
+
+    fn line(&self, &State { done, failed, bytes, .. }: &State, elapsed: Duration) -> String {
+        let mut line = format!("{} {done} of {} sources, {}", self.verb, self.total, size(bytes));
+        if failed > 0 {
+            line += &format!(", {failed} failed");
+        }
+        let ended = done + failed;
+        if (1..self.total).contains(&ended) {
+            let left = elapsed.as_secs_f64() * (self.total - ended) as f64 / ended as f64;
+            line += &format!(", about {} left", duration(left));
+        }
+        line
     }
 
     /// Clears the line while something else is printed.
@@ -65,5 +80,19 @@ impl Meter {
 impl Drop for Meter {
     fn drop(&mut self) {
         self.suspend(|| {});
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_failed_download_is_not_counted_as_fetched() {
+        let meter =
+            Meter::new(Output { json: false, quiet: true, colours: false, live: false }, "Fetched", 3);
+        meter.advance(2, 10);
+        meter.fail();
+        assert_eq!(meter.line(&meter.lock(), Duration::ZERO), "Fetched 2 of 3 sources, 10 B, 1 failed");
     }
 }

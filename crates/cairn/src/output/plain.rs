@@ -1,27 +1,27 @@
 //! One line for each thing that happened: for logs, pipes and continuous integration.
 
-use super::estimate::Prospect;
 use super::{count, duration, size, visible};
 use cairn_build::Progress;
 use cairn_build::progress::Event;
 use cairn_core::tree::Name;
+use cairn_workspace::estimate::Estimator;
 use std::collections::HashSet;
 use std::sync::Mutex;
 
 /// Prints to standard error. Downloads are said once, at their start.
 pub struct Plain {
-    prospect: Prospect,
+    estimator: Estimator,
     fetching: Mutex<HashSet<String>>,
 }
 
 impl Plain {
-    pub fn new(prospect: Prospect) -> Plain {
-        Plain { prospect, fetching: Mutex::default() }
+    pub fn new(estimator: Estimator) -> Plain {
+        Plain { estimator, fetching: Mutex::default() }
     }
 
     /// What there is to do, and how long it will take.
     fn planned(&self, packages: &[Name], estimates: &[Option<f64>]) -> String {
-        let tasks = self.prospect.tasks(packages, estimates);
+        let tasks = self.estimator.tasks(packages, estimates);
         let mut line = format!("{} to build", count(packages.len(), "package"));
         let left = tasks.left(|_| 0.0);
         if left > 0.0 {

@@ -88,6 +88,7 @@ pub fn advice(recipe: &Recipe) -> Vec<Finding> {
         let length = line.trim_end().chars().count();
         if length > LONG {
             found.push(Finding {
+                is_warning: false,
                 span: Span { start, end: start },
                 rule: "long-line",
                 message: format!("a line of {length} characters"),

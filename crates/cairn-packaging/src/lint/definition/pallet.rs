@@ -46,7 +46,7 @@ impl Linter<'_> {
                 parts.iter().map(|(part, theirs)| format!("{part} is {theirs}")).collect();
             let kind = if self.package.name.group() == "pallet" { "pallet" } else { "package" };
             let message = format!("the {kind}'s version is {version}, but {}", theirs.join(", "));
-            self.find(span, "version", message, format!("the version of its main part in {VERSION}"));
+            self.warn(span, "version", message, format!("the version of its main part in {VERSION}"));
         }
     }
 
@@ -65,7 +65,7 @@ impl Linter<'_> {
             let bracket = |term: String| if term.contains(" OR ") { format!("({term})") } else { term };
             let complete: Vec<String> = listed.into_iter().map(bracket).collect();
             let message = format!("the pallet's licences lack {}", missing.join(", "));
-            self.find(span, "licence", message, format!("{LICENCES}=\"{}\"", complete.join(" AND ")));
+            self.warn(span, "licence", message, format!("{LICENCES}=\"{}\"", complete.join(" AND ")));
         }
     }
 }

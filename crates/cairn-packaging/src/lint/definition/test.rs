@@ -10,7 +10,13 @@ use cairn_core::tree::Package;
 pub fn lint_test(package: &Package, test: Option<&Package>) -> Option<Finding> {
     let name = &package.name;
     let find = |message: String, hint: &str| {
-        Some(Finding { span: Span::default(), rule: "test", message, hint: hint.to_owned() })
+        Some(Finding {
+            is_warning: false,
+            span: Span::default(),
+            rule: "test",
+            message,
+            hint: hint.to_owned(),
+        })
     };
     let Some(test) = test else {
         let message = format!("no test: nobody would see that {name} does not work");

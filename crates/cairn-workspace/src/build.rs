@@ -1,0 +1,193 @@
+//! An engine on the workspace, and all that must be fetched before it builds.
+
+mod cross;
+mod stand_ins;
+
+pub use cross::missing_cross_inputs;
+
+use crate::Workspace;
+use crate::estimate::{Estimator, Tasks};
+use cairn_build::drivers::Foreign;
+use cairn_build::request::Circumstances;
+use cairn_build::{Engine, Event, Options, gc};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::parallel;
+use cairn_core::store::Freed;
+use cairn_core::tree::application::records;
+use cairn_core::tree::{Name, Package, Tree};
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+/// What the user can choose about a build.
+#[derive(Clone, Copy, Debug)]
+pub struct BuildOptions {
+    /// `None` for cairn's own engine.
+    pub engine: Option<Foreign>,
+    pub jobs: Option<usize>,
+    pub cpus: Option<u32>,
+    pub no_cache: bool,
+    pub offline: bool,
+    pub twins: bool,
+    /// Record the digests instead of comparing them.
+    pub update: bool,
+}
+
+impl BuildOptions {
+    /// The defaults.
+    pub const ONLINE: BuildOptions = BuildOptions {
+        engine: None,
+        jobs: None,
+        cpus: None,
+        no_cache: false,
+        offline: false,
+        twins: false,
+        update: false,
+    };
+    /// For a command that only asks what has been built.
+    pub const OFFLINE: BuildOptions = BuildOptions { offline: true, ..BuildOptions::ONLINE };
+}
+
+impl Workspace {
+    pub fn engine(&self, chosen: &BuildOptions) -> Result<Engine> {
+        self.engine_on(self.tree()?.clone(), chosen)
+    }
+
+    fn engine_on(&self, tree: Arc<Tree>, chosen: &BuildOptions) -> Result<Engine> {
+        let overrides =
+            self.application().map(|application| application.overrides.clone()).unwrap_or_default();
+        let options = Options {
+            network: overrides.allow_network,
+            proxies: overrides.proxies(),
+            twins: self.twins(chosen)?,
+            jobs: chosen.jobs.unwrap_or_else(|| parallel::cpus().div_ceil(2)),
+            circumstances: Circumstances { cpus: chosen.cpus.unwrap_or(2), ..Circumstances::default() },
+            idle_cpus: chosen.cpus.is_none(),
+            update: chosen.update,
+            no_cache: chosen.no_cache,
+            foreign: chosen.engine,
+            ..Options::default()
+        };
+        let mut engine = Engine::new(self.store()?.clone(), tree, options);
+        if self.uses_digests(chosen.update)? {
+            engine.load_digests(&self.root()?.join(self.platform().digests()))?;
+        }
+        engine.sources = Arc::new(self.sources(chosen.offline)?);
+        self.watch(&mut engine);
+        Ok(engine)
+    }
+
+    /// Whether results are compared with `digests/`, or recorded there.
+    fn uses_digests(&self, update: bool) -> Result<bool> {
+        let Some(application) = self.application() else { return Ok(true) };
+        match (application.is_variant(), update) {
+            (true, true) => Err(Failure::usage(
+                "--update records only what cairn.toml describes, so that signers build the same",
+            )
+            .hint("set file, target and [args] in cairn.toml")),
+            (true, false) => Ok(false),
+            (false, true) => Ok(true),
+            // Until the application is recorded, a directory of that name is the user's.
+            (false, false) => Ok(records(&application.dir).contains(&"digests")),
+        }
+    }
+
+    /// Shows what the engine does from now on.
+    pub fn watch(&self, engine: &mut Engine) {
+        engine.progress = self.ui.progress(self.estimator(engine, !engine.options.twins.is_empty()));
+    }
+
+    pub fn estimator(&self, engine: &Engine, twins: bool) -> Estimator {
+        let estimator = Estimator::new(engine.tree.clone(), self.times(), engine.options.jobs);
+        if engine.is_emulating() { estimator.emulated(twins) } else { estimator }
+    }
+
+    /// The file that says how long packages take. It need not exist.
+    pub(crate) fn times(&self) -> std::path::PathBuf {
+        self.root().map(|root| root.join("times.tsv")).unwrap_or_default()
+    }
+
+    /// What a build of `targets` would have to build, in order, and how long that takes.
+    pub fn unfinished(&self, engine: &Engine, targets: &[Name], twins: bool) -> Result<(Vec<Name>, Tasks)> {
+        let names = engine.unfinished(targets)?;
+        let estimates: Vec<Option<f64>> = names.iter().map(|name| engine.estimate(name.as_str())).collect();
+        let tasks = self.estimator(engine, twins).tasks(&names, &estimates);
+        Ok((names, tasks))
+    }
+
+    /// Judges and fetches the images that `targets` pin, and what their lock files name.
+    pub fn provide_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<()> {
+        let has_pins = tree.packages.values().any(|package| {
+            package.application.is_some() || package.pins().count() > package.cross_inputs().count()
+        });
+        if has_pins && !self.options.is_second_build {
+            self.fetch_pins(tree, targets, offline)?;
+        }
+        Ok(())
+    }
+
+    /// Gets the images that `targets` need and that this engine does not build.
+    pub fn provide_images(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
+        self.provide_cross_inputs(engine, targets, offline)?;
+        self.provide_pins(&engine.tree, targets, offline)
+    }
+
+    /// Gets all images and sources before hours of compiling.
+    pub fn fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
+        self.provide_images(engine, targets, offline)?;
+        let left = lacking_sources(engine, targets)?;
+        self.download(engine, &left, offline).inspect_err(|_| {
+            for package in &left {
+                if package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err()) {
+                    engine
+                        .progress
+                        .event(&Event::PackageFailed { package: package.name.clone(), reason: None });
+                }
+            }
+        })
+    }
+
+    /// The same for a command that continues after a failure: missing sources are only announced.
+    pub fn try_fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
+        self.provide_images(engine, targets, offline)?;
+        if let Err(failure) = self.download(engine, &lacking_sources(engine, targets)?, offline) {
+            self.ui.note(&failure.line());
+        }
+        Ok(())
+    }
+
+    /// Downloads the sources of these packages that the store lacks.
+    pub fn download(&self, engine: &Engine, packages: &[&Package], offline: bool) -> Result<()> {
+        self.sources(offline)?.ready(packages.iter().copied(), |package, location, bytes, total| {
+            let (package, location) = (package.clone(), location.to_string());
+            engine.progress.event(&Event::Fetch { package, location, bytes, total });
+        })
+    }
+
+    /// Removes what no tree needs. That takes the only handle of the store, so it closes the workspace.
+    pub fn collect_garbage(self, policy: &gc::Policy) -> Result<Freed> {
+        let (engine, root, ui) =
+            (self.engine(&BuildOptions::OFFLINE)?, self.root()?.to_owned(), self.ui.clone());
+        drop(self);
+        gc::collect(engine, &root, policy, &*ui)
+    }
+}
+
+/// The unfinished packages that lack a source. One that was begun has what it needs.
+fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a Package>> {
+    let left = engine.unfinished(targets)?;
+    let unfinished: BTreeSet<&Name> = left.iter().collect();
+    // `look` walks all that is below a package, so it is called only for those that could start now.
+    let begun = |name: &Name| {
+        !engine.options.no_cache
+            && !engine.tree.packages[name].dependencies().iter().any(|need| unfinished.contains(need))
+            && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
+    };
+    let lacks_source = |name: &Name| {
+        engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
+    };
+    Ok(left
+        .iter()
+        .filter(|name| lacks_source(name) && !begun(name))
+        .map(|name| &engine.tree.packages[name])
+        .collect())
+}

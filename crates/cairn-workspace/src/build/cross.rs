@@ -1,0 +1,53 @@
+//! The amd64 images that a build for arm64 needs: inputs such as stage 3, and the twins.
+
+use super::BuildOptions;
+use crate::Workspace;
+use cairn_build::{Engine, emulator, pinned};
+use cairn_core::digest::Digest;
+use cairn_core::failure::Result;
+use cairn_core::platform::{CROSS, Platform};
+use cairn_core::tree::Name;
+
+/// The amd64 inputs of these packages that the store lacks.
+pub fn missing_cross_inputs(Engine { store, tree, .. }: &Engine, packages: &[Name]) -> Vec<(Name, Digest)> {
+    let inputs = packages.iter().flat_map(|name| tree.packages[name].cross_inputs());
+    inputs.filter(|(_, image)| pinned::find(store, image, tree.platform).is_none()).collect()
+}
+
+impl Workspace {
+    /// An x86 machine builds them. An ARM machine gets them by their digests.
+    pub(super) fn provide_cross_inputs(
+        &self,
+        engine: &Engine,
+        targets: &[Name],
+        offline: bool,
+    ) -> Result<()> {
+        if self.platform() == Platform::Amd64 {
+            return Ok(());
+        }
+        let amd64 = self.package_tree(Platform::Amd64);
+        for (name, image) in missing_cross_inputs(engine, &engine.unfinished(targets)?) {
+            match Platform::NATIVE {
+                Platform::Amd64 => drop(amd64.build_layers(name.as_str(), offline)?),
+                Platform::Arm64 => self.fetch_image(&format!("{CROSS}{name}"), image, offline)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// The layers of the twins, if they are asked for and of use.
+    pub(super) fn twins(&self, chosen: &BuildOptions) -> Result<Vec<Digest>> {
+        if !chosen.twins || self.platform() == Platform::NATIVE {
+            return Ok(Vec::new());
+        }
+        let amd64 = self.package_tree(Platform::Amd64);
+        amd64.build_layers(emulator::TWINS, chosen.offline).map_err(|why| why.hint("or leave out --twins"))
+    }
+
+    fn build_layers(&self, name: &str, offline: bool) -> Result<Vec<Digest>> {
+        let engine = self.engine(&BuildOptions { offline, ..BuildOptions::ONLINE })?;
+        let targets = [self.lookup()?.find(name)?];
+        self.fetch(&engine, &targets, offline)?;
+        Ok(engine.build(&targets)?.pop().map(|built| built.record.layers.clone()).unwrap_or_default())
+    }
+}

@@ -1,0 +1,249 @@
+//! The ways to name a package: `core/gcc`, `core-gcc` as in file names, `packages/core/gcc/` as a
+//! shell completes it, and `gcc`. An application is named by its directory.
+
+use crate::{Application, Workspace};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::graph;
+use cairn_core::text::count;
+use cairn_core::tree::{Name, RECIPE, Tree};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// Packages that are ready to run: a short name means one of them first.
+const READY: &str = "pallet";
+
+/// Released before they had a pallet, so scripts expect their short names to mean `user/NAME`.
+const OLDER_THAN_PALLET: [&str; 2] = ["caddy", "haproxy"];
+
+/// Lists of sources, named after their program: a short name means one of them last.
+const SOURCES: [&str; 2] = ["crates", "modules"];
+
+/// Finds what a command's operands name in a tree.
+#[derive(Clone, Copy)]
+pub struct Lookup<'a> {
+    workspace: &'a Workspace,
+    tree: &'a Tree,
+}
+
+impl Workspace {
+    pub fn lookup(&self) -> Result<Lookup<'_>> {
+        Ok(self.lookup_in(self.tree()?))
+    }
+
+    /// The same in a changed copy of the tree.
+    pub fn lookup_in<'a>(&'a self, tree: &'a Tree) -> Lookup<'a> {
+        Lookup { workspace: self, tree }
+    }
+
+    /// An operand as `NAME`, `NAME:STAGE` or `NAME@DIGEST`, even if it has the application's directory for a name.
+    pub fn resolve(&self, operand: &str) -> String {
+        let Some(Application { name, spellings, .. }) = self.application() else { return operand.to_owned() };
+        let (front, suffix) = split_operand(operand);
+        if spellings.iter().any(|spelling| spelling == front) {
+            format!("{name}{suffix}")
+        } else {
+            operand.to_owned()
+        }
+    }
+}
+
+impl Lookup<'_> {
+    /// The package that an operand names. Its definition must be readable.
+    pub fn find(self, operand: &str) -> Result<Name> {
+        let name = find(self.tree, &self.workspace.resolve(operand))?;
+        require_readable(self.tree, &name)?;
+        Ok(name)
+    }
+
+    /// `NAME` or `NAME:STAGE`.
+    pub fn find_stage(self, operand: &str) -> Result<(Name, Option<String>)> {
+        Ok(match self.workspace.resolve(operand).split_once(':') {
+            Some((name, stage)) => (self.find(name)?, Some(stage.to_owned())),
+            None => (self.find(operand)?, None),
+        })
+    }
+
+    pub fn find_all(self, operands: &[String]) -> Result<Vec<Name>> {
+        operands.iter().map(|operand| self.find(operand)).collect()
+    }
+
+    /// What was named, or everything that can be built.
+    pub fn targets(self, operands: &[String]) -> Result<Vec<Name>> {
+        let tree = self.tree;
+        if !operands.is_empty() {
+            return self.find_all(operands);
+        }
+        if tree.packages.is_empty() && tree.broken.is_empty() && !tree.unported.is_empty() {
+            return Err(Failure::failed(format!("no package is ported to {}", tree.platform))
+                .hint(format!("to try one, add it to {}", cairn_core::ports::PORTED)));
+        }
+        let all = tree.packages.keys().filter(|name| !name.is_test());
+        let sound =
+            |name: &&Name| tree.broken.is_empty() || graph::order(tree, std::slice::from_ref(*name)).is_ok();
+        Ok(all.filter(sound).cloned().collect())
+    }
+}
+
+/// A name or a directory, and the `:STAGE` or `@DIGEST` after it.
+pub(crate) fn split_operand(operand: &str) -> (&str, &str) {
+    match operand.find([':', '@']) {
+        Some(at) if !Path::new(operand).is_dir() => operand.split_at(at),
+        _ => (operand, ""),
+    }
+}
+
+/// Refuses a name that is no package, or one whose definition cannot be read.
+pub fn require_readable(tree: &Tree, name: &Name) -> Result<()> {
+    match tree.broken.get(name) {
+        _ if tree.packages.contains_key(name) => Ok(()),
+        Some(error) => Err(Failure::failed(format!("{name} cannot be built")).because(error)),
+        None => Err(unknown(tree, name.as_str())),
+    }
+}
+
+/// Fails if part of the tree cannot be read: whoever asked for everything did not get it.
+pub fn require_whole(tree: &Tree) -> Result<()> {
+    match tree.problems().count() {
+        0 => Ok(()),
+        number => {
+            let what =
+                format!("{} could not be read, and what needs them was left out", count(number, "package"));
+            Err(tree.problems().fold(Failure::failed(what), Failure::cause))
+        }
+    }
+}
+
+/// Finds the package of the tree; one that cannot be planned counts, too.
+pub fn find(tree: &Tree, text: &str) -> Result<Name> {
+    let has = |name: &Name| tree.packages.contains_key(name) || tree.broken.contains_key(name);
+    if let Some(name) = from_path(text) {
+        return if has(&name) { Ok(name) } else { Err(unknown(tree, name.as_str())) };
+    }
+    match among(tree.packages.keys().chain(tree.broken.keys()).chain(&tree.unported), text)? {
+        Some(name) if has(&name) => Ok(name),
+        found => Err(unknown(tree, found.as_ref().map_or(text, Name::as_str))),
+    }
+}
+
+/// The one of these packages that a whole, flat or short name means.
+pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
+    let group = if OLDER_THAN_PALLET.contains(&text) { "user" } else { READY };
+    let readings = [text.parse(), Name::from_flat(text), format!("{group}/{text}").parse()];
+    if let Some(name) = readings.into_iter().flatten().find(|name| all.clone().any(|known| known == name)) {
+        return Ok(Some(name));
+    }
+    let mut same: Vec<&Name> = all.filter(|name| name.base() == text && !name.is_test()).collect();
+    let is_program = |name: &&Name| !SOURCES.contains(&name.group());
+    if same.iter().any(is_program) {
+        same.retain(is_program);
+    }
+    match same[..] {
+        [] | [_] => Ok(same.pop().cloned()),
+        _ => {
+            let names: Vec<&str> = same.into_iter().map(Name::as_str).collect();
+            Err(Failure::usage(format!("{text} can be {}", names.join(" or "))).hint("give the full name"))
+        }
+    }
+}
+
+/// The failure for a name that no package has.
+pub fn unknown(tree: &Tree, text: &str) -> Failure {
+    if let Ok(Some(name)) = among(tree.unported.iter(), text) {
+        return Failure::usage(format!("{name} is not ported to {}", tree.platform))
+            .hint(format!("to try it, add it to {}", cairn_core::ports::PORTED));
+    }
+    let failure = Failure::usage(format!("there is no package {text}"));
+    let near: Vec<&str> = if text.contains('/') {
+        tree.nearest(text).into_iter().map(Name::as_str).collect()
+    } else {
+        let groups: BTreeSet<&str> = tree.packages.keys().map(Name::group).collect();
+        groups
+            .iter()
+            .rev()
+            .filter_map(|group| Some(tree.nearest(&format!("{group}/{text}"))?.as_str()))
+            .collect()
+    };
+    match near[..] {
+        [] => failure.suggest("list    # every package"),
+        _ => failure.hint(format!("did you mean {}?", near.join(" or "))),
+    }
+}
+
+/// The package in a folder, given as a path to it or to its Containerfile.
+fn from_path(text: &str) -> Option<Name> {
+    let below = |path: &Path| -> Option<Name> {
+        let folder = if path.ends_with(RECIPE) { path.parent()? } else { path };
+        let group = folder.parent()?;
+        let name = format!("{}/{}", group.file_name()?.to_str()?, folder.file_name()?.to_str()?);
+        if group.parent()?.ends_with("packages") { name.parse().ok() } else { None }
+    };
+    let looks_like_one = text.starts_with(['.', '/']) || text.ends_with('/') || text.contains("packages/");
+    if !looks_like_one {
+        return None;
+    }
+    // Outside the tree (--tree) the words alone must do.
+    let there = Path::new(text).canonicalize().ok();
+    there.and_then(|path| below(&path)).or_else(|| below(&Path::new("/").join(text)))
+}
+
+/// `GROUP/NAME`, or `GROUP-NAME` as in file names, for a package that no tree has.
+pub fn parse(text: &str) -> Result<Name> {
+    let parsed = if text.contains('/') { text.parse() } else { Name::from_flat(text) };
+    parsed.map_err(|e| Failure::usage(e.to_string()).suggest("graph    # lists the packages"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::fs;
+
+    fn tree(names: &[&str]) -> Tree {
+        let folder = std::env::temp_dir().join(format!("cairn-names-{}-{}", std::process::id(), names.len()));
+        for name in names {
+            let package = folder.join("packages").join(name);
+            fs::create_dir_all(&package).expect("the temporary folder is writable");
+            fs::write(package.join(RECIPE), "FROM scratch AS package\n").expect("the same");
+        }
+        let tree = Tree::load(&folder.join("packages"));
+        fs::remove_dir_all(&folder).expect("just written");
+        tree.expect("the definitions are right")
+    }
+
+    #[test]
+    fn a_short_name_means_the_program_and_not_the_list_of_its_sources() {
+        let tree = tree(&["modules/age", "user/age", "crates/just"]);
+        assert_eq!(find(&tree, "age").expect("one program").as_str(), "user/age");
+        assert_eq!(find(&tree, "just").expect("one package").as_str(), "crates/just");
+    }
+
+    #[test]
+    fn a_new_pallet_does_not_take_a_released_short_name() {
+        let tree = tree(&["pallet/haproxy", "user/haproxy"]);
+        assert_eq!(find(&tree, "haproxy").expect("the program").as_str(), "user/haproxy");
+    }
+
+    #[test]
+    fn a_package_is_found_by_every_name_that_a_person_gives_it() {
+        let tree =
+            tree(&["core/gcc", "core/python", "pallet/python", "core/util-linux", "user/lz4", "core/lz4"]);
+        let table = [
+            ("core/gcc", "core/gcc"),
+            ("core-gcc", "core/gcc"),
+            ("gcc", "core/gcc"),
+            ("python", "pallet/python"),
+            ("core-python", "core/python"),
+            ("util-linux", "core/util-linux"),
+            ("packages/core/gcc", "core/gcc"),
+            ("packages/core/gcc/", "core/gcc"),
+            ("./packages/core/gcc/Containerfile", "core/gcc"),
+            ("/elsewhere/packages/core/gcc/", "core/gcc"),
+        ];
+        for (text, name) in table {
+            assert_eq!(find(&tree, text).map(|n| n.to_string()).ok().as_deref(), Some(name), "{text}");
+        }
+        let wrong = |text: &str| find(&tree, text).expect_err(text);
+        assert_eq!(wrong("lz4").what, "lz4 can be core/lz4 or user/lz4");
+        assert_eq!(wrong("core/gc").hints, ["did you mean core/gcc?".into()]);
+        assert_eq!(wrong("pythn").hints, ["did you mean pallet/python or core/python?".into()]);
+    }
+}

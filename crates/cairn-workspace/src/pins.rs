@@ -1,0 +1,149 @@
+//! cairn.toml and what it governs: an application's definition, and the pinned images and lock files of any package.
+
+use crate::trust::SiteOptions;
+use crate::{Application, Workspace, once};
+use cairn_app::catalogue::{Catalogue, Search};
+use cairn_app::output::write_directory;
+use cairn_app::publishers::{Download, Publishers};
+use cairn_app::settings::Settings;
+use cairn_app::{images, load, locks, verdicts};
+use cairn_build::contents::Contents;
+use cairn_build::pinned;
+use cairn_build::seeds::{self, Below};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::graph;
+use cairn_core::platform::cross_package;
+use cairn_core::tree::{Name, StatCache, Tree};
+use cairn_trust::pins;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+impl Application {
+    pub(crate) fn read_name(dir: &Path) -> Result<Name> {
+        load::name(&Settings::read(dir)?)
+    }
+}
+
+impl Workspace {
+    /// cairn.toml, with the publishers of the one beside the Dockerfile.
+    pub fn settings(&self) -> Result<&Settings> {
+        once(&self.parts.settings, || {
+            if self.options.is_second_build {
+                return Ok(Settings::default());
+            }
+            let root = self.root()?;
+            let mut settings = Settings::read(root)?;
+            let given = self.application().and_then(|application| application.overrides.file.clone());
+            if let Some(file) = given.or(settings.file.as_ref().map(|file| root.join(file))) {
+                settings.add_beside(&file)?;
+            }
+            Ok(settings)
+        })
+    }
+
+    pub(crate) fn read_application(&self, application: &Application, cache: &StatCache) -> Result<Tree> {
+        let context = |given: &String| match given.split_once('=') {
+            Some((name, image)) if image.contains('@') => {
+                Ok((name.to_owned(), image.trim_start_matches("docker-image://").to_owned()))
+            }
+            _ => Err(Failure::usage(format!("--build-context {given}: expected NAME=IMAGE@sha256:…"))),
+        };
+        let options = load::Options {
+            platform: self.platform(),
+            file: application.overrides.file.clone(),
+            target: application.overrides.target.clone(),
+            args: application.overrides.args().collect(),
+            contexts: application.contexts.iter().map(context).collect::<Result<_>>()?,
+        };
+        load::tree(&application.dir, application.name.clone(), self.settings()?, options, cache)
+    }
+
+    pub(crate) fn bind_publishers(&self, tree: &mut Tree) -> Result<()> {
+        self.settings().map(|settings| settings.bind(tree))
+    }
+
+    /// Fetches all that `targets`, and the packages below them, pin. Nothing is fetched unless every publisher's
+    /// image among them has a permit.
+    pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<()> {
+        let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
+        let packages = || order.iter().map(|node| &tree.packages[&node.name]);
+        packages().flat_map(load::warnings).for_each(|warning| self.ui.warn(&warning));
+        let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
+        let judged = verdicts::judge(&from, self.settings()?, packages())?;
+        let mut permits = BTreeMap::new();
+        for pin in judged.values().flatten() {
+            permits
+                .insert((pin.name.as_str(), pin.digest), verdicts::permit(pin, self.settings()?, &*self.ui)?);
+        }
+        for package in packages() {
+            for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
+                if package.is_lock(name) {
+                    locks::fetch(&self.packager()?, package, name, offline)?;
+                } else if let Some(permit) = permits.get(&(name, digest)) {
+                    images::fetch_permitted(&from, permit)?;
+                } else {
+                    // cairn.toml names no publisher for it. Like a source, it is only held to its hash.
+                    images::fetch(&from, name, digest)?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Fetches one image by its digest.
+    pub(crate) fn fetch_image(&self, name: &str, image: Digest, offline: bool) -> Result<()> {
+        let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
+        images::fetch(&from, name, image).map(drop)
+    }
+
+    /// The publishers for a Dockerfile with these settings, beginning with the one for new pins.
+    pub fn catalogues(
+        &self,
+        from: &Publishers<'_>,
+        site: &SiteOptions,
+        settings: &Settings,
+        is_used: &dyn Fn(&str) -> bool,
+    ) -> Result<Vec<Catalogue>> {
+        let at_hand = &|| Some(Catalogue::of_tree(self.gate().ok()?));
+        Search { from, settings, root: site.fingerprint()?, is_explicit: !site.from.is_empty(), at_hand }
+            .all(is_used)
+    }
+
+    /// Writes the dependencies of each lock file below `dir`. Returns each one's name and directory.
+    pub fn write_locks(&self, dir: &Path) -> Result<Vec<(&str, PathBuf)>> {
+        let (store, mut written) = (self.store()?, Vec::new());
+        for package in self.tree()?.packages.values() {
+            for (name, pin) in package.pins().filter(|(name, _)| package.is_lock(name)) {
+                let image = pinned::find(store, &pin, self.platform())
+                    .ok_or_else(|| Failure::failed(format!("the file behind {name} has changed")))?;
+                // Files of an earlier lock file must not stay among them.
+                let place = dir.join(format!("{name}-{}", &pin.hex()[..12]));
+                write_directory(&Contents::read(store, &image).map_err(doing("read the store"))?, &place)?;
+                written.push((name, place));
+            }
+        }
+        Ok(written)
+    }
+
+    /// Replaces each pin that the package tree on this machine records with what lies below it there.
+    pub fn seeds_through_pins(&self, mut below: Below) -> Result<Below> {
+        let packages = self.package_tree(self.platform());
+        let recorded = |path: &str, image: Option<Digest>| {
+            let name = pins::package(path)?;
+            seeds::below(packages.tree_recording(&name, image?)?, &name).ok()
+        };
+        for mut one in std::mem::take(&mut below.found) {
+            let is_image = one.bytes.is_none();
+            if is_image && let Some((address, path)) = self.settings()?.publisher_of(&one.place) {
+                if let Some(inner) = recorded(&path, one.digest) {
+                    below.add(inner);
+                    continue;
+                }
+                one.what = format!("built by {address}, whose catalogue lists its seeds");
+            }
+            below.found.push(one);
+        }
+        Ok(below)
+    }
+}

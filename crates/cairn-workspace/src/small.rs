@@ -1,0 +1,67 @@
+//! What stands in for applications and signatures in the program that a first build compiles.
+//!
+//! Each of these fails, and notes that the whole program would get further. `cairn` then compiles that.
+
+use crate::{Application, Workspace};
+use cairn_build::Engine;
+use cairn_build::seeds::Below;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::application::SETTINGS;
+use cairn_core::tree::{Name, StatCache, Tree};
+use std::path::{Path, PathBuf};
+use std::sync::atomic::{AtomicBool, Ordering};
+
+static NEEDS_WHOLE: AtomicBool = AtomicBool::new(false);
+
+pub(crate) fn request_whole() {
+    NEEDS_WHOLE.store(true, Ordering::Relaxed);
+}
+
+/// Whether something has failed that the whole program can do.
+pub fn needs_whole() -> bool {
+    NEEDS_WHOLE.load(Ordering::Relaxed)
+}
+
+/// The result of anything that only the whole program can do.
+pub fn unavailable<T>() -> Result<T> {
+    request_whole();
+    Err(Failure::failed("this command needs the full build of cairn"))
+}
+
+impl Application {
+    pub(crate) fn read_name(_: &Path) -> Result<Name> {
+        unavailable()
+    }
+}
+
+impl Workspace {
+    pub(crate) fn read_application(&self, _: &Application, _: &StatCache) -> Result<Tree> {
+        unavailable()
+    }
+
+    pub(crate) fn bind_publishers(&self, _: &mut Tree) -> Result<()> {
+        if self.root()?.join(SETTINGS).exists() { unavailable() } else { Ok(()) }
+    }
+
+    pub(crate) fn fetch_pins(&self, _: &Tree, _: &[Name], _: bool) -> Result<()> {
+        unavailable()
+    }
+
+    pub(crate) fn fetch_image(&self, _: &str, _: Digest, _: bool) -> Result<()> {
+        unavailable()
+    }
+
+    pub fn write_locks(&self, _: &Path) -> Result<Vec<(&str, PathBuf)>> {
+        unavailable()
+    }
+
+    /// A tree that this program can read names no publishers.
+    pub fn seeds_through_pins(&self, below: Below) -> Result<Below> {
+        Ok(below)
+    }
+
+    pub fn import_layouts(&self, _: &mut Engine, layouts: &[PathBuf], _: &[Name]) -> Result<()> {
+        if layouts.is_empty() { Ok(()) } else { unavailable() }
+    }
+}

@@ -1,0 +1,137 @@
+//! What a verdict needs from this machine: the project's signatures, a client for publishers, a memory and a clock.
+
+mod from_layout;
+mod impact;
+mod receive;
+mod site;
+mod verifier;
+
+pub use impact::Impact;
+pub use site::SiteOptions;
+pub use verifier::Verifier;
+
+use crate::{BuildOptions, Workspace};
+use cairn_app::publishers::{Download, Publishers};
+use cairn_app::verdicts;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::{Name, Tree};
+use cairn_publish::outgoing::{self, Selection};
+use cairn_sign::policy::Proposal;
+use cairn_trust::expiry;
+use cairn_trust::folder::Trust;
+use cairn_trust::gate::{Gate, NO_SIGNERS, Side};
+use cairn_trust::trust_state::StateFile;
+use std::fs::DirBuilder;
+use std::os::unix::fs::DirBuilderExt;
+use std::path::PathBuf;
+use std::time::{SystemTime, UNIX_EPOCH};
+
+/// Seconds since 1970. A clock before that stops everything that depends on it.
+pub fn now() -> Result<i64> {
+    let since = SystemTime::now().duration_since(UNIX_EPOCH);
+    let seconds = since.ok().and_then(|d| i64::try_from(d.as_secs()).ok());
+    seconds.ok_or_else(|| Failure::failed("this machine's clock is before 1970"))
+}
+
+impl Workspace {
+    /// Judges by the project's own signatures, as they are on the disk now.
+    pub fn gate(&self) -> Result<Gate> {
+        self.gate_with(Download::IfPossible)
+    }
+
+    /// `download` is for the signatures of pinned images.
+    fn gate_with(&self, download: Download) -> Result<Gate> {
+        let own = (&**self.tree()?, self.digests()?);
+        // A snapshot and a published directory cover both platforms. One that records nothing has no packages.
+        let other = self.on(self.platform().other());
+        let empty = Tree { platform: other.platform(), ..Tree::default() };
+        let is_unused = other.digests()?.images().next().is_none();
+        let mut sides = [own, (if is_unused { &empty } else { other.tree()? }, other.digests()?)];
+        sides.sort_by_key(|(tree, _)| tree.platform);
+        let (from, settings) = (self.publishers(&SiteOptions::default(), download)?, self.settings()?);
+        let [amd64, arm64] = sides.map(|(tree, digests)| {
+            verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
+        });
+        Ok(Gate::open(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?.into_platform(self.platform()))
+    }
+
+    /// The client for publishers, which asks the places in `site` first.
+    pub fn publishers(&self, site: &SiteOptions, download: Download) -> Result<Publishers<'_>> {
+        Ok(Publishers {
+            store: self.store()?,
+            state: self.state_file()?.file.with_file_name(""),
+            mirrors: site.places(&[]),
+            download,
+            now: now()?,
+            platform: self.platform(),
+            report: &*self.ui,
+        })
+    }
+
+    /// The trusted files, for commands that read no package.
+    pub fn trust(&self) -> Result<Trust> {
+        self.state()?.load_trust(self.root()?, now()?)
+    }
+
+    /// The files below `trust/`, whether or not a root in force lists them.
+    pub fn proposal(&self) -> Result<Proposal> {
+        Proposal::read(self.root()?, self.state()?.read()?.root, now()?)
+    }
+
+    /// What this machine remembers of the project.
+    pub fn state(&self) -> Result<StateFile> {
+        let root = self.root()?;
+        Ok(self.state_file()?.of(root, self.application.is_some()))
+    }
+
+    /// Where this machine remembers what it has accepted.
+    fn state_file(&self) -> Result<StateFile> {
+        let in_store = self.store()?.home().join("trust.json");
+        if self.options.home.is_some() {
+            return Ok(StateFile::at(in_store, None));
+        }
+        let given = std::env::var_os("XDG_STATE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
+        let state = given.or_else(|| std::env::home_dir().map(|home| home.join(".local/state")));
+        Ok(match state.map(|state| state.join("cairn")) {
+            Some(directory) if DirBuilder::new().recursive(true).mode(0o700).create(&directory).is_ok() => {
+                StateFile::at(directory.join("trust.json"), Some(in_store))
+            }
+            // Without a home that can be written to, the store is the only place there is.
+            _ => StateFile::at(in_store, None),
+        })
+    }
+
+    /// The tree, if there is one that has this package and records this image for it.
+    pub fn tree_recording(&self, name: &Name, image: Digest) -> Option<&Tree> {
+        if self.digests().ok()?.get(name)?.image != image {
+            return None;
+        }
+        let tree = self.tree().ok()?;
+        if tree.packages.contains_key(name) { Some(tree) } else { None }
+    }
+
+    /// Which of the packages may leave this machine. Says what is held back, and why.
+    pub fn outgoing<'a>(&self, gate: &'a Gate, operands: &[String]) -> Result<Selection<'a>> {
+        let engine = self.engine(&BuildOptions::OFFLINE)?;
+        let selection = outgoing::select(&engine, gate, &self.lookup()?.targets(operands)?)?;
+        if gate.judge().is_err() {
+            self.ui.warn(NO_SIGNERS);
+        }
+        for (_, why) in &selection.held_back {
+            self.ui.warn(&format!("held back: {}", why.line()));
+        }
+        if !selection.missing.is_empty() {
+            self.ui.note(&format!("not built here: {}", selection.missing.len()));
+        }
+        Ok(selection)
+    }
+
+    /// Warns of all that is due for renewal and has not expired yet.
+    pub fn warn_of_expiry(&self, gate: &Gate) {
+        for deadline in expiry::all(gate).iter().filter(|deadline| deadline.is_due && deadline.days_left >= 0)
+        {
+            self.ui.warn(&format!("{deadline}; cairn status tells the team how to renew it"));
+        }
+    }
+}

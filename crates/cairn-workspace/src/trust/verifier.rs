@@ -1,0 +1,212 @@
+//! The gate that `verify`, `pull` and `policy export` go by. [`authority::choose`] says whose it is.
+
+use super::SiteOptions;
+use crate::{Workspace, names};
+use cairn_app::publishers::{Download, Publishers};
+use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::reference::{Reference, url};
+use cairn_core::tree::application::is_tree;
+use cairn_core::tree::{Name, Tree};
+use cairn_core::url::is_url;
+use cairn_core::{layout, text};
+use cairn_fetch::image::registry;
+use cairn_publish::repository::Repository;
+use cairn_trust::authority::{self, Authority, Purpose, Situation};
+use cairn_trust::folder::{Evidence, Trust};
+use cairn_trust::gate::{Accept, Gate, Permit};
+
+/// A gate, and the places that have its images.
+pub struct Verifier<'a> {
+    pub gate: Gate,
+    /// `None` if a publisher's signatures decide.
+    pub tree: Option<&'a Tree>,
+    workspace: &'a Workspace,
+    places: Vec<String>,
+}
+
+impl Workspace {
+    /// The images that operands name, in runs that each have one publisher. Without operands there is one empty run.
+    pub fn images_by_publisher(&self, operands: &[String]) -> Result<Vec<Vec<Reference>>> {
+        let images: Vec<_> =
+            operands.iter().map(|text| Reference::parse(&self.resolve(text))).collect::<Result<_>>()?;
+        if images.is_empty() {
+            return Ok(vec![images]);
+        }
+        Ok(images.chunk_by(|a, b| a.addresses() == b.addresses()).map(<[_]>::to_vec).collect())
+    }
+
+    /// The verifier for one such run.
+    pub fn verifier(
+        &self,
+        site: &SiteOptions,
+        images: &[Reference],
+        purpose: Purpose,
+        offline: bool,
+    ) -> Result<Verifier<'_>> {
+        let (fingerprint, download) = (site.fingerprint()?, Download::Required.unless(offline));
+        let addresses = images.first().map(Reference::addresses).unwrap_or_default();
+        let from = Publishers { mirrors: site.places(&addresses), ..self.publishers(site, download)? };
+        let situation = Situation {
+            purpose,
+            chose_tree: self.is_chosen(),
+            gave_fingerprint: fingerprint.is_some(),
+            gave_site: !site.from.is_empty(),
+            image_has_host: !addresses.is_empty(),
+            has_site: !from.mirrors.is_empty(),
+            knows_publisher: from.knows_a_mirror(),
+        };
+        let published = match authority::choose(situation) {
+            Authority::Tree => None,
+            Authority::Publisher => Some(from.gate_of_mirrors(fingerprint)?),
+            Authority::PublisherUnderTreeRoot => self.under_own_root(&from, false)?,
+            Authority::PublisherOrTree => self.under_own_root(&from, true)?,
+        };
+        Ok(match published {
+            Some(gate) => {
+                let places = if situation.gave_site { from.mirrors } else { from.known_first() };
+                Verifier { gate: gate.into_platform(self.platform()), tree: None, workspace: self, places }
+            }
+            None => Verifier {
+                gate: self.gate_with(download)?,
+                tree: Some(self.tree()?),
+                workspace: self,
+                places: from.mirrors,
+            },
+        })
+    }
+
+    /// Whether the user chose the project, by naming it or by being in it. Otherwise it is the installed tree, if any.
+    fn is_chosen(&self) -> bool {
+        let is_inside = || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_tree));
+        self.options.named_tree().is_some() || self.application.is_some() || is_inside()
+    }
+
+    /// The publisher's gate, for which the tree supplies only the fingerprint. With `or_tree`, it is `None` if the
+    /// tree has no signers or the site has no signatures.
+    fn under_own_root(&self, from: &Publishers<'_>, or_tree: bool) -> Result<Option<Gate>> {
+        // The tree's root may have expired since it was installed; the publisher's newest must not have.
+        let fingerprint = match self.root().map(|root| Trust::load(&Evidence::tree(root), None, 0)) {
+            Ok(Ok(trust)) => trust.known.digest,
+            Ok(Err(_)) if or_tree => return Ok(None),
+            _ => return Err(from.at(&from.mirrors[0]).unknown()),
+        };
+        let is_absent = |failure: &Failure| failure.kind == Kind::Failed || from.download == Download::Never;
+        match from.gate_of_mirrors(Some(fingerprint)) {
+            Err(failure) if or_tree && is_absent(&failure) => Ok(None),
+            gate => gate.map(Some),
+        }
+    }
+}
+
+impl Verifier<'_> {
+    /// The package that a reference means.
+    pub fn name(&self, image: &Reference) -> Result<Name> {
+        let name = match (self.tree, image.host()) {
+            (Some(_), None) => self.name_in_tree(image)?,
+            _ => self.signed_name(image)?,
+        };
+        if let Some(subject) = self.gate.subject(&name)
+            && let Some(tag) = outdated_tag(image, &subject.version)
+        {
+            return Err(Failure::new(Kind::Untrusted, format!("{tag} is not the current version of {name}"))
+                .hint("name an older image by its digest"));
+        }
+        Ok(name)
+    }
+
+    fn name_in_tree(&self, image: &Reference) -> Result<Name> {
+        match self.workspace.lookup()?.find(&image.repository) {
+            // A pinned image may be of a package that the tree no longer has.
+            Err(unknown) if image.digest.is_some() => image.repository.parse().map_err(|_| unknown),
+            found => found,
+        }
+    }
+
+    fn signed_name(&self, image: &Reference) -> Result<Name> {
+        let text = &image.repository;
+        let mut known =
+            self.gate.judge().ok().and_then(|judge| judge.trust.signed_packages().ok()).unwrap_or_default();
+        known.extend(self.gate.recorded().keys().cloned());
+        let readings = image.readings().into_iter().map(|(_, name)| name);
+        let after_host = readings.min_by_key(|name| !known.contains(name));
+        let found = after_host.or(names::among(known.iter(), text)?).or_else(|| text.parse().ok());
+        found.ok_or_else(|| {
+            Failure::new(Kind::Untrusted, format!("the publisher has signed no package {text}"))
+        })
+    }
+
+    /// Asks the gate for the current image of a package, and adds what to do about a refusal.
+    pub fn permit(&self, image: &Reference, name: &Name, accept: Accept) -> Result<Permit<'_>> {
+        let gate = &self.gate;
+        if let Some(pinned) = image.digest.filter(|pinned| gate.recorded().get(name) != Some(pinned)) {
+            return Err(Failure::new(
+                Kind::Untrusted,
+                format!("{pinned} is not the current image of {name}"),
+            )
+            .cause(gate.verdict_on(name, pinned).summary()));
+        }
+        let is_recorded = gate.subject(name).is_some_and(|subject| subject.image.is_some());
+        gate.permit(name, accept).map_err(|refusal| match self.tree {
+            None => refusal,
+            Some(_) if !is_recorded => Failure::failed(format!(
+                "{name} cannot be pulled: digests/ does not say which image is right"
+            ))
+            .cause(gate.verdict(name).summary())
+            .suggest(format!("build {name}")),
+            Some(_) if gate.permit(name, Accept::Unvouched).is_ok() => {
+                refusal.hint("--unvouched accepts the image in this tree's digests/ without signatures")
+            }
+            Some(_) => refusal.hint(format!("git pull && cairn verify {name}")),
+        })
+    }
+
+    /// Where to download an image from. A publisher's address may also be a registry.
+    pub fn sources(&self, image: &Reference, name: &Name) -> Vec<String> {
+        // A URL with a login is for a web server.
+        let urls = self.publisher_places().iter().filter(|place| is_url(place) && !place.contains('@'));
+        let repositories = match image.host() {
+            Some(_) => vec![url(&image.repository)],
+            None => urls
+                .flat_map(|place| [format!("{place}/{name}"), format!("{place}/{}", name.flat())])
+                .collect(),
+        };
+        let registries = repositories.iter().map(|url| format!("{}{url}", registry::PREFIX));
+        self.places.iter().cloned().chain(registries).collect()
+    }
+
+    /// A publisher's addresses, where they are not the beginning of the name that it signs.
+    pub fn mirrors(&self) -> Vec<String> {
+        let signed =
+            self.gate.judge().map(|judge| format!("{}/", judge.trust.policy.repository)).unwrap_or_default();
+        let hosts =
+            self.publisher_places().iter().filter_map(|place| Repository::parse(&text::redact(place)).ok());
+        hosts.map(|host| host.place).filter(|place| !signed.starts_with(&format!("{place}/"))).collect()
+    }
+
+    fn publisher_places(&self) -> &[String] {
+        if self.tree.is_some() { &[] } else { &self.places }
+    }
+}
+
+/// The reference's tag, if that asks for another version than the current one. Beside a digest, a tag is only a comment.
+fn outdated_tag<'a>(image: &'a Reference, current: &str) -> Option<&'a str> {
+    match (image.tag.as_deref(), image.digest) {
+        (Some(tag), None) if tag != "latest" && tag != layout::tag(current) => Some(tag),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_old_tag_does_not_get_the_verdict_of_the_current_version() {
+        let pinned = format!("a:1@sha256:{:064}", 1);
+        for (text, outdated) in
+            [("a", None), ("a:latest", None), ("a:2_b", None), ("a:1", Some("1")), (&pinned, None)]
+        {
+            assert_eq!(outdated_tag(&Reference::parse(text).expect(text), "2+b"), outdated);
+        }
+    }
+}

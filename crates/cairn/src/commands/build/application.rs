@@ -1,0 +1,63 @@
+//! `cairn build` for a whole application, with Docker's options for the result.
+
+use crate::args::Build;
+use crate::output::image_file::{self, Compression, is_stdout};
+use crate::output::{Output, print_json};
+use cairn_app::output::{Destination, Format, write_archive, write_directory};
+use cairn_build::contents::Contents;
+use cairn_build::record::BuildRecord;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::layout;
+use cairn_core::store::Store;
+use cairn_workspace::Workspace;
+
+pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
+    let destinations: Vec<_> =
+        args.outputs.output.iter().map(|text| Destination::parse(text)).collect::<Result<_>>()?;
+    for name in args.outputs.tag.iter().chain(destinations.iter().flat_map(|to| &to.name)) {
+        layout::check_name(name).map_err(|error| Failure::usage(error.to_string()))?;
+    }
+    let to_pipe = destinations.iter().any(|to| is_stdout(&to.path));
+    if to_pipe {
+        output.require_pipe("build -o type=docker . | docker load")?;
+    }
+    let engine = super::engine(workspace, args)?;
+    let targets = &workspace.lookup()?.targets(&args.names)?[..1];
+    workspace.fetch(&engine, targets, args.engine_args.offline)?;
+    let built = &engine.build(targets)?[0];
+    for to in &destinations {
+        write(&engine.store, &built.record, &args.outputs.tag, to)?;
+    }
+    if output.json {
+        let is_recorded = engine.digests.lock().is_ok_and(|digests| digests.get(&targets[0]).is_some());
+        print_json(&super::result(built, is_recorded));
+    } else if !to_pipe {
+        println!("{} {}", built.record.image, built.record.name);
+    }
+    if destinations.is_empty() {
+        output.note("To run it, repeat this command with -o type=docker | docker load");
+    }
+    Ok(())
+}
+
+fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination) -> Result<()> {
+    let mut names: Vec<_> = tags.iter().chain(&to.name).map(|name| (name.clone(), record.image)).collect();
+    if names.is_empty() {
+        names.push((
+            format!("{}{}:{}", layout::LOCAL, record.name, layout::tag(&record.version)),
+            record.image,
+        ));
+    }
+    let writing = format!("write {}", to.path.display());
+    let image = layout::image(store, &record.image).map_err(doing("read the image"))?;
+    let contents = || Contents::read(store, &image).map_err(doing("read the image"));
+    match to.format {
+        Format::Image => image_file::write(store, &names, &to.path, Compression::None).map(drop),
+        Format::Layout => layout::folder(store, &names, &to.path).map_err(doing(&writing)),
+        Format::Directory => write_directory(&contents()?, &to.path),
+        Format::Archive => {
+            let contents = contents()?;
+            image_file::write_with(&to.path, |out| write_archive(&contents, out)).map(drop)
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! `cairn policy`: the root documents that make people and policy trusted.
+
+mod setup;
+
+use crate::args::PolicyCommand;
+use crate::output::Output;
+use crate::output::prompt;
+use cairn_core::date;
+use cairn_core::failure::Result;
+use cairn_core::text::visible_line;
+use cairn_sign::export;
+use cairn_trust::authority::Purpose;
+use cairn_trust::{expiry, freshness};
+use cairn_workspace::Workspace;
+use cairn_workspace::trust::now;
+use serde_json::json;
+
+pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Result<()> {
+    match command {
+        PolicyCommand::Show => show(workspace, output),
+        PolicyCommand::Setup(args) => setup::run(workspace, args, output),
+        PolicyCommand::Propose(args) => {
+            let proposal = workspace.proposal()?;
+            let root = proposal.draft(args.threshold, args.days)?;
+            proposal.propose(&root)?;
+            prompt::show_proposed(&root, output);
+            output.note(&format!(
+                "Next, {} of the roots, old and new, type: cairn policy sign --as PERSON",
+                root.threshold
+            ));
+            Ok(())
+        }
+        PolicyCommand::Sign(args) => {
+            let proposal = workspace.proposal()?;
+            let (person, root) = (proposal.person(&args.person)?, proposal.to_sign()?);
+            prompt::confirm(workspace.root()?, &proposal, root, args.yes)?;
+            proposal.sign(root, person, args.ssh_key.as_deref())?;
+            output.note(&format!("{} signed root {}: commit trust/", person.id, root.version));
+            Ok(())
+        }
+        PolicyCommand::Export { dir, mirrors, site } => {
+            let verifier = workspace.verifier(&site.options(), &[], Purpose::Check, false)?;
+            export::run(&verifier.gate, dir, &[mirrors.clone(), verifier.mirrors()].concat(), &output)?;
+            workspace.warn_of_expiry(&verifier.gate);
+            Ok(())
+        }
+    }
+}
+
+fn show(workspace: &Workspace, output: Output) -> Result<()> {
+    let trust = workspace.trust()?;
+    let people: Vec<_> = trust.root.people.iter().map(|(id, _)| id.as_str()).collect();
+    let mut lines = vec![
+        format!("root {}: {}", trust.root.version, trust.known.digest),
+        format!("  {} of {} sign the next one", trust.root.threshold, people.join(", ")),
+        format!("  until {}", date::show(trust.root.expires)),
+        format!("repository {}", visible_line(&trust.policy.repository)),
+    ];
+    for person in trust.people.iter() {
+        lines.push(format!("  {} ({}), {} keys", person.id, person.organisation, person.keys.len()));
+    }
+    let now = now()?;
+    let recent = freshness::recent(&trust, now).unwrap_or_default();
+    let snapshot = recent.iter().find(|one| one.is_complete).map(|last| &last.snapshot);
+    lines.extend(snapshot.map(|last| expiry::of_snapshot(last, &trust.policy, now).to_string()));
+    let event = json!({
+        "event": "policy",
+        "version": trust.root.version,
+        "fingerprint": trust.known.digest,
+        "threshold": trust.root.threshold,
+        "roots": people,
+        "expires": date::show(trust.root.expires),
+        "repository": trust.policy.repository,
+        "people": Vec::from_iter(trust.people.iter().map(|person| &person.id)),
+        "snapshot": snapshot.map(|last| json!({"number": last.number, "expires": date::show(last.expires)})),
+    });
+    output.result(&lines.join("\n"), event);
+    expiry::of_trust(&trust, now)
+        .iter()
+        .filter(|deadline| deadline.is_due)
+        .for_each(|deadline| output.warn(&deadline.to_string()));
+    Ok(())
+}

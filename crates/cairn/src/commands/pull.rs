@@ -1,0 +1,79 @@
+//! `cairn pull NAME`: a finished image from a published folder, near or far. Nothing is built instead.
+
+use crate::args::Pull;
+use crate::output::image_file::{self, Compression};
+use crate::output::{Output, count, size};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::layout;
+use cairn_core::tree::Name;
+use cairn_trust::authority::Purpose;
+use cairn_trust::gate::{Accept, Permit};
+use cairn_workspace::Workspace;
+use serde_json::json;
+use std::time::Instant;
+
+pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
+    let to_pipe = args.output.as_deref().is_some_and(image_file::is_stdout);
+    if to_pipe {
+        output.require_pipe("pull NAME -o - | docker load")?;
+    }
+    let (mut pulled, mut has_tree) = (Vec::new(), true);
+    let accept = if args.unvouched { Accept::Unvouched } else { Accept::Trusted };
+    for images in workspace.images_by_publisher(&args.names)? {
+        let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Pull, false)?;
+        let names: Vec<Name> = images.iter().map(|image| verifier.name(image)).collect::<Result<_>>()?;
+        for (image, name) in images.iter().zip(&names) {
+            let places = verifier.sources(image, name);
+            if places.is_empty() {
+                return Err(Failure::usage("there is no place to pull from")
+                    .hint("add --from URL, or set CAIRN_IMAGES"));
+            }
+            let permit = verifier.permit(image, name, accept)?;
+            has_tree &= workspace.tree_recording(name, permit.image()).is_some();
+            take(workspace, &permit, &places, output)?;
+            if !to_pipe {
+                show(&permit, output);
+            }
+            pulled.push((
+                format!("{}{name}:{}", layout::LOCAL, layout::tag(&permit.subject().version)),
+                permit.image(),
+            ));
+        }
+        workspace.warn_of_expiry(&verifier.gate);
+    }
+    if let Some(file) = &args.output {
+        // `pull` was released as writing through a link, where the other commands replace it.
+        let file = match file.canonicalize() {
+            Ok(target) if file.is_symlink() && !to_pipe && !file.starts_with("/dev") => target,
+            _ => file.clone(),
+        };
+        return image_file::write(workspace.store()?, &pulled, &file, Compression::None).map(drop);
+    }
+    let next = match has_tree && !args.names[0].contains([':', '@', '.']) {
+        true => format!("cairn export --local {} - | docker load", args.names[0]),
+        false => "repeat this command with -o - | docker load".to_owned(),
+    };
+    output.note(&format!("{} here now. To run: {next}", count(pulled.len(), "image")));
+    Ok(())
+}
+
+fn take(workspace: &Workspace, permit: &Permit<'_>, places: &[String], output: Output) -> Result<()> {
+    let (name, verdict, started) = (&permit.subject().name, permit.verdict(), Instant::now());
+    let bytes = workspace.pull(permit, places)?;
+    let transfer = format!("{} in {:.1} s", size(bytes), started.elapsed().as_secs_f64());
+    if verdict.is_trusted() {
+        output.note(&format!("{name}: {}; {transfer}", verdict.summary()));
+    } else {
+        output.warn(&format!("{name} is unvouched: {}", verdict.summary()));
+        output.note(&format!("{name}: {transfer}"));
+    }
+    Ok(())
+}
+
+fn show(permit: &Permit<'_>, output: Output) {
+    let (name, image, verdict) = (&permit.subject().name, permit.image(), permit.verdict());
+    let (trusted, reasons) = (verdict.is_trusted(), &verdict.reasons);
+    let event =
+        json!({"event": "pulled", "package": name, "image": image, "trusted": trusted, "reasons": reasons});
+    output.result(&format!("{image} {name}"), event);
+}

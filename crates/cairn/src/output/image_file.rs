@@ -1,0 +1,129 @@
+//! The one writer of image files, for `export`, `pull -o` and `build -o`.
+
+use super::failure::printing;
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::layout;
+use cairn_core::store::Store;
+use std::error::Error;
+use std::fs::{self, File};
+use std::io::{self, BufWriter, Write};
+use std::os::unix::fs::MetadataExt;
+use std::path::Path;
+
+const BUFFER: usize = 1 << 20;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Compression {
+    None,
+    Gzip,
+}
+
+impl Compression {
+    /// What a file's name asks for, if anything.
+    fn named_by(path: &Path) -> Option<Compression> {
+        if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("tar")) {
+            Some(Compression::None)
+        } else if path.to_string_lossy().ends_with("gz") {
+            Some(Compression::Gzip)
+        } else {
+            None
+        }
+    }
+}
+
+/// Whether this is `-`, or a link such as /dev/stdout. Nothing else may be printed there then.
+pub fn is_stdout(path: &Path) -> bool {
+    let identity = |path: &Path| fs::metadata(path).ok().map(|found| (found.dev(), found.ino()));
+    let is_link_to_it = path.is_symlink()
+        && identity(path).is_some_and(|one| Some(one) == identity(Path::new("/proc/self/fd/1")));
+    path == Path::new("-") || is_link_to_it
+}
+
+/// Writes images with their names. The file's name decides the compression. Where it says nothing, each command
+/// keeps the `default` that it was released with.
+pub fn write(
+    store: &Store,
+    images: &[(String, Digest)],
+    path: &Path,
+    default: Compression,
+) -> Result<Option<u64>> {
+    write_with(path, |out| match Compression::named_by(path).unwrap_or(default) {
+        Compression::None => layout::export_tar(store, images, out),
+        Compression::Gzip => layout::export(store, images, out),
+    })
+}
+
+/// Writes any archive. Returns its size, if it became a regular file.
+pub fn write_with<E>(
+    path: &Path,
+    content: impl FnOnce(&mut dyn Write) -> std::result::Result<(), E>,
+) -> Result<Option<u64>>
+where
+    E: Error + From<io::Error> + 'static,
+{
+    let stream = |out: &mut dyn Write| -> std::result::Result<(), E> {
+        let mut out = BufWriter::with_capacity(BUFFER, out);
+        content(&mut out)?;
+        Ok(out.flush()?)
+    };
+    let writing = format!("write {}", path.display());
+    if is_stdout(path) {
+        return stream(&mut io::stdout().lock()).map(|()| None).map_err(printing);
+    }
+    // A device, a named pipe or an open descriptor takes the bytes, and must not be replaced.
+    if path.starts_with("/dev/fd")
+        || fs::metadata(path).is_ok_and(|found| !found.is_file() && !found.is_dir())
+    {
+        let mut file = File::create(path).map_err(doing(&writing))?;
+        return stream(&mut file).map(|()| None).map_err(doing(&writing));
+    }
+    if let Some(directory) = path.parent() {
+        fs::create_dir_all(directory).map_err(doing(format!("make the directory of {}", path.display())))?;
+    }
+    // A regular file gets its name only when it is whole.
+    let mut part = path.as_os_str().to_owned();
+    part.push(".part");
+    let mut file = File::create(&part).map_err(doing(&writing))?;
+    let written = stream(&mut file).and_then(|()| {
+        file.sync_all()?;
+        fs::rename(&part, path)?;
+        Ok(Some(file.metadata()?.len()))
+    });
+    if written.is_err() {
+        // The first error is the one to report.
+        let _ = fs::remove_file(&part);
+    }
+    written.map_err(doing(writing))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_means_the_same_format_to_every_command() {
+        let (plain, gzip) = (Some(Compression::None), Some(Compression::Gzip));
+        for (name, format) in [
+            ("a.tar", plain),
+            ("A.TAR", plain),
+            ("a.tgz", gzip),
+            ("a.tar.gz", gzip),
+            ("a.oci", None),
+            ("-", None),
+        ] {
+            assert_eq!(Compression::named_by(Path::new(name)), format, "{name}");
+        }
+    }
+
+    #[test]
+    fn a_failed_write_keeps_the_old_file_and_leaves_no_other() {
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let path = directory.path().join("a.tar");
+        assert_eq!(write_with(&path, |out| out.write_all(b"old")).expect("written"), Some(3));
+        write_with(&path, |out| out.write_all(b"new").and(Err(io::Error::other("damaged"))))
+            .expect_err("refused");
+        assert_eq!(fs::read(&path).expect("it is there"), b"old");
+        assert_eq!(fs::read_dir(&directory).expect("it is there").count(), 1);
+    }
+}
