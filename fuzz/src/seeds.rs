@@ -19,10 +19,10 @@ impl Numbers {
     }
 }
 
-/// The files of a folder of the project whose name ends so.
-pub fn files(folder: &str, end: &str) -> Vec<Vec<u8>> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(folder);
-    let listed = fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
+/// The files of a directory of the project whose name ends so.
+pub fn files(directory: &str, end: &str) -> Vec<Vec<u8>> {
+    let directory = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(directory);
+    let listed = fs::read_dir(&directory).unwrap_or_else(|error| panic!("{}: {error}", directory.display()));
     let mut paths: Vec<_> = listed.map(|file| file.expect("it is listed").path()).collect();
     paths.retain(|path| path.to_string_lossy().ends_with(end));
     paths.sort();

@@ -192,7 +192,7 @@ impl Catalogue {
 }
 
 /// Finds the publishers for a Dockerfile.
-pub struct Search<'a> {
+pub struct CatalogueSearch<'a> {
     pub from: &'a Publishers<'a>,
     pub settings: &'a Settings,
     /// The fingerprint for the first publisher.
@@ -203,7 +203,7 @@ pub struct Search<'a> {
     pub at_hand: &'a dyn Fn() -> Option<Catalogue>,
 }
 
-impl Search<'_> {
+impl CatalogueSearch<'_> {
     /// At least one: first the publisher for new pins, then the other recorded ones that the file uses.
     pub fn all(&self, is_used: &dyn Fn(&str) -> bool) -> Result<Vec<Catalogue>> {
         let recorded = &self.settings.publishers;

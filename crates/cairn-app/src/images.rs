@@ -20,7 +20,7 @@ use cairn_core::reference::{split_tag, url};
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
 use cairn_core::url::is_url;
-use cairn_fetch::image::registry::{PREFIX, Repository};
+use cairn_fetch::image::registry::{PREFIX, RegistryClient};
 use cairn_packed::Packing;
 use cairn_trust::gate::Permit;
 use cairn_trust::pins;
@@ -79,7 +79,7 @@ pub fn index(from: &Publishers<'_>, name: &str, pin: Digest) -> Option<BTreeMap<
 }
 
 fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
-    let bytes = match Repository::at(place) {
+    let bytes = match RegistryClient::at(place) {
         Some(registry) => registry.manifest(&digest.to_string())?,
         None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex()))?,
     };
@@ -90,7 +90,7 @@ fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
 pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
     let tag = split_tag(name).1.unwrap_or("latest");
     let place = registry(name).unwrap_or_default();
-    Ok(Digest::of(&Repository::at(&place).ok_or("no registry has it")?.manifest(tag)?))
+    Ok(Digest::of(&RegistryClient::at(&place).ok_or("no registry has it")?.manifest(tag)?))
 }
 
 fn registry(name: &str) -> Option<String> {
@@ -100,7 +100,7 @@ fn registry(name: &str) -> Option<String> {
 }
 
 fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
-    let (store, registry) = (from.store, Repository::at(place));
+    let (store, registry) = (from.store, RegistryClient::at(place));
     let (digest, manifest) = manifest(from, place, pin)?;
     let parts = Parts::of(&Value::parse(&manifest)?)
         .ok_or("its manifest is not valid, or lists a layer larger than 4 GiB")?;

@@ -23,7 +23,7 @@ use cairn_core::tar::Kind;
 use cairn_core::tree::{Package, read_text};
 use cairn_core::{parallel, text};
 use cairn_fetch::fetch::MAX_DOWNLOADS;
-use cairn_packaging::Context;
+use cairn_packaging::Packager;
 use cairn_packaging::lock::Locked;
 use cairn_packaging::new::locked;
 
@@ -81,28 +81,28 @@ fn read(dir: &Path, file: &str, platform: Platform) -> Result<(String, Digest)> 
 }
 
 /// Makes the image for the lock file behind `name`, unless the store has it.
-pub fn fetch(context: &Context<'_>, package: &Package, name: &str, offline: bool) -> Result<()> {
+pub fn fetch(packager: &Packager<'_>, package: &Package, name: &str, offline: bool) -> Result<()> {
     let Some(file) = package.application.as_ref().and_then(|application| application.locks.get(name)) else {
         return Ok(());
     };
     let platform = package.platform();
     let (text, pin) = read(&package.dir, file, platform)?;
     let failure = Failure::failed(format!("cannot fetch the dependencies in {file}"));
-    if pinned::find(context.store, &pin, platform).is_some() {
+    if pinned::find(packager.store, &pin, platform).is_some() {
         return Ok(());
     } else if offline {
         return Err(failure.cause("they are not in the store").hint("leave out --offline once"));
     }
     let make = || -> Attempt<()> {
-        let mut layer = Builder::new(context.store)?;
+        let mut layer = Builder::new(packager.store)?;
         match file {
-            _ if file.ends_with("Cargo.lock") => cargo::add(context, &text, &mut layer)?,
-            _ if file.ends_with(".json") => npm::add(context, &text, &mut layer)?,
-            _ if file.ends_with(".txt") => python::add_requirements(context, &text, &mut layer)?,
-            _ => python::add(context, &text, &mut layer)?,
+            _ if file.ends_with("Cargo.lock") => cargo::add(packager, &text, &mut layer)?,
+            _ if file.ends_with(".json") => npm::add(packager, &text, &mut layer)?,
+            _ if file.ends_with(".txt") => python::add_requirements(packager, &text, &mut layer)?,
+            _ => python::add(packager, &text, &mut layer)?,
         }
         Ok(pinned::save(
-            context.store,
+            packager.store,
             &pin,
             platform,
             &Config::scratch(platform.architecture()),
@@ -115,13 +115,13 @@ pub fn fetch(context: &Context<'_>, package: &Package, name: &str, offline: bool
 }
 
 /// Brings files into the store, and returns their hashes in the same order.
-fn download(context: &Context<'_>, files: &[Locked]) -> Attempt<Vec<Digest>> {
-    context.report.note(&format!("Fetching {}", text::count(files.len(), "locked file")));
-    let results = parallel::map(files, MAX_DOWNLOADS, |file| locked::download(context, file));
+fn download(packager: &Packager<'_>, files: &[Locked]) -> Attempt<Vec<Digest>> {
+    packager.report.note(&format!("Fetching {}", text::count(files.len(), "locked file")));
+    let results = parallel::map(files, MAX_DOWNLOADS, |file| locked::download(packager, file));
     Ok(results.into_iter().collect::<Result<_>>().map_err(|failure| failure.line())?)
 }
 
-fn add_source(context: &Context<'_>, layer: &mut Builder<'_>, path: &str, source: &Digest) -> Attempt<()> {
-    let file = context.store.open_source(source)?;
+fn add_source(packager: &Packager<'_>, layer: &mut Builder<'_>, path: &str, source: &Digest) -> Attempt<()> {
+    let file = packager.store.open_source(source)?;
     Ok(layer.add_own(path, Kind::File { size: file.metadata()?.len() }, 0o644, file)?)
 }

@@ -1,5 +1,5 @@
 //! `build HOME TREE NAME…`: builds packages of `TREE/packages` into the store at HOME,
-//! with sources from the folder `TREE/sources` (files named by their hash).
+//! with sources from the directory `TREE/sources` (files named by their hash).
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -34,10 +34,10 @@ impl Progress for Print {
     }
 }
 
-/// A folder of files named by their hash.
-struct Folder(PathBuf);
+/// A directory of files named by their hash.
+struct Directory(PathBuf);
 
-impl Sources for Folder {
+impl Sources for Directory {
     fn fetch(
         &self,
         source: &SourceUrl,
@@ -72,7 +72,7 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     cache.write(&index)?;
     let loaded = started.elapsed();
     let mut engine = Engine::new(store, packages, Options { jobs: 2, ..Options::default() });
-    engine.sources = Arc::new(Folder(Path::new(tree).join("sources")));
+    engine.sources = Arc::new(Directory(Path::new(tree).join("sources")));
     engine.progress = Arc::new(Print);
     engine.load_digests(&Path::new(tree).join("digests"))?;
     let names = names.iter().map(|name| name.parse()).collect::<Result<Vec<Name>, _>>()?;

@@ -48,7 +48,7 @@ pub enum Error {
 pub struct Side<'a> {
     /// What it is.
     pub image: &'a Image,
-    /// The folder where its layers are, each a file named by its digest in hexadecimal.
+    /// The directory where its layers are, each a file named by its digest in hexadecimal.
     pub blobs: &'a Path,
 }
 
@@ -325,7 +325,7 @@ mod tests {
             for path in *paths {
                 let (entry, data) = match (path.strip_prefix('-'), path.strip_suffix('/')) {
                     (Some(hidden), _) => (entry(hidden, Kind::Whiteout), String::new()),
-                    (_, Some(folder)) => (entry(folder, Kind::Dir), String::new()),
+                    (_, Some(directory)) => (entry(directory, Kind::Dir), String::new()),
                     _ => {
                         let data = format!("{path} {mark}");
                         (entry(path, Kind::File { size: data.len() as u64 }), data)
@@ -350,7 +350,7 @@ mod tests {
     #[test]
     fn each_file_is_compared_with_its_own_content_and_named_in_plain_text() {
         let blobs = std::env::temp_dir().join(format!("cairn-diff-{}", std::process::id()));
-        fs::create_dir_all(&blobs).expect("a temporary folder can be made");
+        fs::create_dir_all(&blobs).expect("a temporary directory can be made");
         let layers: [&[&str]; 2] = [&["a", "b", "c\x1b[2J", "d/", "d/x", "d/y", "d-z"], &["b", "-d"]];
         let (first, second) = (image(&blobs, &layers, "one"), image(&blobs, &layers, "two"));
         let side = |image| Side { image, blobs: &blobs };

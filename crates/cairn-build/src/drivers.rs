@@ -214,8 +214,8 @@ pub(crate) fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
     fs::create_dir_all(target)?;
     for entry in &package.files {
         let to = target.join(&entry.path);
-        if let Some(folder) = to.parent() {
-            fs::create_dir_all(folder)?;
+        if let Some(directory) = to.parent() {
+            fs::create_dir_all(directory)?;
         }
         match &entry.kind {
             FileKind::File { executable, .. } => {

@@ -63,7 +63,7 @@ use workers::Workers;
 pub use attempt::Attempt;
 pub use finished::roots_except;
 pub use part::Part;
-use pulled::Alone;
+use pulled::Prebuilt;
 pub use shell::{Shell, ShellEnd, Streams};
 pub use stage::StepTime;
 
@@ -139,7 +139,7 @@ pub struct Engine {
     pub targets: BTreeSet<Name>,
     /// Packages that `--build-context` replaces, and all above them.
     pub replaced: BTreeSet<Name>,
-    alone: OnceLock<BTreeMap<Name, Alone>>,
+    alone: OnceLock<BTreeMap<Name, Prebuilt>>,
     trees: Trees,
     images: Mutex<HashMap<Digest, Arc<Image>>>,
     /// Packages being built now.
@@ -216,9 +216,9 @@ impl Engine {
         }
     }
 
-    /// Compares results with (or, with [`Options::update`], records them in) `folder`.
-    pub fn load_digests(&mut self, folder: &Path) -> Result<(), Error> {
-        self.digests = Mutex::new(Digests::load(folder)?);
+    /// Compares results with (or, with [`Options::update`], records them in) `directory`.
+    pub fn load_digests(&mut self, directory: &Path) -> Result<(), Error> {
+        self.digests = Mutex::new(Digests::load(directory)?);
         Ok(())
     }
 

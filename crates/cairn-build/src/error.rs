@@ -34,7 +34,7 @@ pub enum Error {
     Step(Box<StepFailure>),
     /// A machine that was to build it could not, or could not be reached.
     #[error("{package}: {said}")]
-    Elsewhere {
+    Remote {
         /// The package.
         package: Name,
         /// What it or the server said.
@@ -95,7 +95,7 @@ pub enum Error {
         /// What is missing.
         need: Name,
     },
-    /// The folder `digests/`.
+    /// The directory `digests/`.
     #[error(transparent)]
     Digests(#[from] digests::Error),
     /// The store.

@@ -29,7 +29,7 @@
 
 #![forbid(unsafe_code)]
 
-// From below: no folder uses one that stands after it.
+// From below: no directory uses one that stands after it.
 pub mod steps;
 
 pub mod files;

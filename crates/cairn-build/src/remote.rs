@@ -221,7 +221,8 @@ fn operation_key(definition: &Digest) -> Digest {
 fn program(name: &str) -> Result<PathBuf> {
     let beside = std::env::current_exe().ok().map(|program| program.with_file_name(name));
     let path = std::env::var_os("PATH").unwrap_or_default();
-    let mut places = beside.into_iter().chain(std::env::split_paths(&path).map(|folder| folder.join(name)));
+    let mut places =
+        beside.into_iter().chain(std::env::split_paths(&path).map(|directory| directory.join(name)));
     places.find(|place| place.is_file()).ok_or_else(|| {
         Failure::failed(format!("{name} is missing, which --remote needs"))
             .hint("make remote    # in a clone of cairn")
@@ -236,14 +237,14 @@ impl Inputs {
         let mut inputs = Inputs(Vec::new());
         inputs.add("cairn", &farm.worker.path, &farm.worker.hash, farm.worker.size, true);
         let package = order.package;
-        let folder = format!("{}/{}", worker::PACKAGES, package.name);
-        inputs.text(&format!("{folder}/Containerfile"), &package.dir.join("Containerfile"), false)?;
+        let directory = format!("{}/{}", worker::PACKAGES, package.name);
+        inputs.text(&format!("{directory}/Containerfile"), &package.dir.join("Containerfile"), false)?;
         let mut rest = Vec::new();
         for entry in package.files.iter().filter(|entry| entry.path != "Containerfile") {
             match &entry.kind {
                 FileKind::File { executable, .. } => {
                     inputs.text(
-                        &format!("{folder}/{}", entry.path),
+                        &format!("{directory}/{}", entry.path),
                         &package.dir.join(&entry.path),
                         *executable,
                     )?;

@@ -203,7 +203,7 @@ impl Engine {
     }
 }
 
-/// Reads the documents of an image from a folder of blobs, their digests checked.
+/// Reads the documents of an image from a directory of blobs, their digests checked.
 pub fn read_image(blobs: &Path, manifest: &Digest) -> Result<Image, String> {
     let document = |digest: &Digest| -> Result<Vec<u8>, String> {
         let path = blobs.join(digest.hex());

@@ -6,7 +6,7 @@ use cairn_core::digest::Digest;
 use cairn_core::plan::SourceUrl;
 
 /// Finds source files by hash. `cairn-fetch` implements it with the network; tests
-/// with a folder.
+/// with a directory.
 pub trait Sources: Send + Sync {
     /// A file whose bytes have this digest, verified, that stays where it is until the
     /// build ends. `told(bytes so far, bytes in all)` may be called while it arrives.

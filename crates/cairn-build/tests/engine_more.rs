@@ -87,12 +87,12 @@ fn a_checkout_with_another_umask_gives_the_same_image() {
     let dir = area.package("core/modes", "FROM scratch\nCOPY d /d");
     fs::create_dir_all(dir.join("d")).expect("writable");
     let mut images = Vec::new();
-    for (folder, file, program) in [(0o755, 0o644, 0o755), (0o700, 0o600, 0o700), (0o775, 0o664, 0o775)] {
+    for (directory, file, program) in [(0o755, 0o644, 0o755), (0o700, 0o600, 0o700), (0o775, 0o664, 0o775)] {
         for (name, mode) in [("file", file), ("program", program)] {
             fs::write(dir.join("d").join(name), "x").expect("writable");
             fs::set_permissions(dir.join("d").join(name), Permissions::from_mode(mode)).expect("ours");
         }
-        fs::set_permissions(dir.join("d"), Permissions::from_mode(folder)).expect("ours");
+        fs::set_permissions(dir.join("d"), Permissions::from_mode(directory)).expect("ours");
         // A new store each time: the definition does not tell these apart.
         fs::remove_dir_all(area.home()).ok();
         images.push(area.image("core/modes").0);

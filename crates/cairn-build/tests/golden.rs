@@ -23,7 +23,7 @@ struct Area(PathBuf);
 impl Area {
     fn new(name: &str) -> Self {
         let path = std::env::temp_dir().join(format!("cairn-{name}-{}", std::process::id()));
-        fs::create_dir_all(&path).expect("the temporary folder is writable");
+        fs::create_dir_all(&path).expect("the temporary directory is writable");
         Self(path)
     }
 }

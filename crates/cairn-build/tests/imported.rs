@@ -6,7 +6,7 @@ mod common;
 use std::fs;
 use std::sync::Arc;
 
-use cairn_build::engine::pulled::stand_alone;
+use cairn_build::engine::pulled::register_prebuilt;
 use cairn_build::listing;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::layout;
@@ -65,7 +65,7 @@ fn a_pulled_image_is_enough_to_build_on_until_something_below_it_changes() {
     layout::import(&store, &from, &middle.record.image).expect("whole");
     let record = BuildRecord { origin: Origin::Imported, ..middle.record.clone() };
     store.put_step(&BuildRecord::key(&record.definition), &record.encode()).expect("writable");
-    stand_alone(&store, &area.tree(), &[&record]).expect("writable");
+    register_prebuilt(&store, &area.tree(), &[&record]).expect("writable");
     drop(store);
     assert_eq!(area.image("core/high").1.built(), ["core/high"]);
     let (engine, _) = area.engine();

@@ -8,8 +8,8 @@ use std::path::Path;
 /// Writes a file that is there whole or not at all.
 pub fn write_whole(path: &Path, bytes: &[u8]) -> Result<()> {
     let failed = || doing::<std::io::Error>(format!("write {}", path.display()));
-    if let Some(folder) = path.parent() {
-        fs::create_dir_all(folder).map_err(failed())?;
+    if let Some(directory) = path.parent() {
+        fs::create_dir_all(directory).map_err(failed())?;
     }
     // A name that no verifier reads, should this be killed half-way; and never through a link
     // that came with the tree.

@@ -33,16 +33,16 @@ pub struct Entry {
     pub version: String,
 }
 
-/// The folder `digests/`, as read.
+/// The directory `digests/`, as read.
 #[derive(Clone, Debug, Default)]
 pub struct Digests {
-    folder: PathBuf,
+    directory: PathBuf,
     entries: BTreeMap<Name, Entry>,
-    /// What the folder had when it was first read.
+    /// What the directory had when it was first read.
     at_first: BTreeSet<Name>,
 }
 
-/// Why the folder could not be read or written.
+/// Why the directory could not be read or written.
 #[derive(Debug, thiserror::Error)]
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
@@ -55,11 +55,11 @@ pub enum Error {
 }
 
 impl Digests {
-    /// Reads every `GROUP.txt` of `folder`. No folder is an empty one.
-    pub fn load(folder: &Path) -> Result<Self, Error> {
-        let mut digests = Self { folder: folder.to_owned(), ..Self::default() };
-        let failed = |source| Error::Io { path: folder.to_owned(), source };
-        let listing = match fs::read_dir(folder) {
+    /// Reads every `GROUP.txt` of `directory`. No directory is an empty one.
+    pub fn load(directory: &Path) -> Result<Self, Error> {
+        let mut digests = Self { directory: directory.to_owned(), ..Self::default() };
+        let failed = |source| Error::Io { path: directory.to_owned(), source };
+        let listing = match fs::read_dir(directory) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(digests),
             listing => listing.map_err(failed)?,
         };
@@ -67,9 +67,9 @@ impl Digests {
             let file = file.map_err(failed)?.file_name();
             let Some(name) = file.to_str().filter(|name| !name.starts_with('.')) else { continue };
             if let Some(group) = name.strip_suffix(".txt")
-                && let Some(text) = tree::read_text(folder, name)?
+                && let Some(text) = tree::read_text(directory, name)?
             {
-                let path = folder.join(name);
+                let path = directory.join(name);
                 digests.parse(group, &text).map_err(|(line, why)| Error::Line { path, line, why })?;
             }
         }
@@ -77,9 +77,9 @@ impl Digests {
         Ok(digests)
     }
 
-    /// Reads the folder again: another build may have recorded something meanwhile.
+    /// Reads the directory again: another build may have recorded something meanwhile.
     pub fn reload(&mut self) -> Result<(), Error> {
-        self.entries = Self::load(&self.folder)?.entries;
+        self.entries = Self::load(&self.directory)?.entries;
         Ok(())
     }
 
@@ -130,7 +130,7 @@ impl Digests {
     }
 
     /// Takes out packages that `exists` does not know, but none that another build added to
-    /// the folder since it was first read: that build may know a newer tree.
+    /// the directory since it was first read: that build may know a newer tree.
     pub fn retain(&mut self, exists: impl Fn(&Name) -> bool) {
         let Self { entries, at_first, .. } = self;
         entries.retain(|name, _| exists(name) || !at_first.contains(name));
@@ -138,7 +138,7 @@ impl Digests {
 
     /// Writes the file of `group`, whole or not at all.
     pub fn save(&self, group: &str) -> Result<(), Error> {
-        let path = self.folder.join(format!("{group}.txt"));
+        let path = self.directory.join(format!("{group}.txt"));
         let failed = |source| Error::Io { path: path.clone(), source };
         let mut text = String::new();
         for (name, entry) in self.entries.iter().filter(|(name, _)| name.group() == group) {
@@ -147,8 +147,8 @@ impl Digests {
         if fs::read_to_string(&path).is_ok_and(|old| old == text) {
             return Ok(());
         }
-        fs::create_dir_all(&self.folder).map_err(failed)?;
-        let new = self.folder.join(format!(".{group}.txt.{}", std::process::id()));
+        fs::create_dir_all(&self.directory).map_err(failed)?;
+        let new = self.directory.join(format!(".{group}.txt.{}", std::process::id()));
         let write = || -> io::Result<()> {
             let mut file = File::create(&new)?;
             file.write_all(text.as_bytes())?;
@@ -184,17 +184,17 @@ mod tests {
 
     #[test]
     fn a_file_is_read_as_people_save_it() {
-        let folder = std::env::temp_dir().join(format!("cairn-digests-saved-{}", std::process::id()));
-        fs::create_dir_all(&folder).expect("a temporary folder can be made");
+        let directory = std::env::temp_dir().join(format!("cairn-digests-saved-{}", std::process::id()));
+        fs::create_dir_all(&directory).expect("a temporary directory can be made");
         let saved = format!("\u{feff}{}  a\t1 \r\n\r\nsha256:{A} b -\r\n\r\n", A.to_uppercase());
-        fs::write(folder.join("core.txt"), saved).expect("ours");
+        fs::write(directory.join("core.txt"), saved).expect("ours");
         // Emacs' lock, and what a Mac leaves on other disks.
-        std::os::unix::fs::symlink("ada@host.1234:1700000000", folder.join(".#core.txt")).expect("ours");
-        fs::write(folder.join("._core.txt"), b"\0\x05\x16\x07\xff").expect("ours");
-        let digests = Digests::load(&folder).map_err(|error| error.to_string());
-        std::os::unix::fs::symlink("/dev/zero", folder.join("pallet.txt")).expect("ours");
-        let endless = Digests::load(&folder).map(|_| ()).map_err(|error| error.to_string());
-        fs::remove_dir_all(&folder).expect("ours");
+        std::os::unix::fs::symlink("ada@host.1234:1700000000", directory.join(".#core.txt")).expect("ours");
+        fs::write(directory.join("._core.txt"), b"\0\x05\x16\x07\xff").expect("ours");
+        let digests = Digests::load(&directory).map_err(|error| error.to_string());
+        std::os::unix::fs::symlink("/dev/zero", directory.join("pallet.txt")).expect("ours");
+        let endless = Digests::load(&directory).map(|_| ()).map_err(|error| error.to_string());
+        fs::remove_dir_all(&directory).expect("ours");
         let digests = digests.expect("every line says the usual");
         for name in ["core/a", "core/b"] {
             let entry = digests.get(&name.parse().expect("a good name"));
@@ -222,37 +222,37 @@ mod tests {
 
     #[test]
     fn what_is_saved_is_loaded_again() {
-        let folder = std::env::temp_dir().join(format!("cairn-digests-{}", std::process::id()));
-        let mut digests = Digests::load(&folder).expect("no folder is an empty one");
+        let directory = std::env::temp_dir().join(format!("cairn-digests-{}", std::process::id()));
+        let mut digests = Digests::load(&directory).expect("no directory is an empty one");
         let entry = Entry { image: Digest::of(b"x"), version: version_field(Some("1 2")) };
         let name: Name = "core/zlib".parse().expect("a good name");
         digests.set(name.clone(), entry.clone());
-        digests.save("core").expect("the temporary folder is writable");
-        let again = Digests::load(&folder).expect("just written");
-        fs::remove_dir_all(&folder).expect("just written");
+        digests.save("core").expect("the temporary directory is writable");
+        let again = Digests::load(&directory).expect("just written");
+        fs::remove_dir_all(&directory).expect("just written");
         assert_eq!(again.get(&name), Some(&entry));
         assert_eq!(entry.version, "1_2");
     }
 
     #[test]
     fn what_another_build_recorded_meanwhile_stays() {
-        let folder = std::env::temp_dir().join(format!("cairn-digests-two-{}", std::process::id()));
+        let directory = std::env::temp_dir().join(format!("cairn-digests-two-{}", std::process::id()));
         let entry = Entry { image: Digest::of(b"x"), version: "1".to_owned() };
         let name = |name: &str| -> Name { name.parse().expect("a good name") };
         let (gone, one, other) = (name("core/gone"), name("core/one"), name("core/other"));
-        let mut before = Digests::load(&folder).expect("no folder is an empty one");
+        let mut before = Digests::load(&directory).expect("no directory is an empty one");
         before.set(gone.clone(), entry.clone());
-        before.save("core").expect("the temporary folder is writable");
-        let mut slow = Digests::load(&folder).expect("just written");
+        before.save("core").expect("the temporary directory is writable");
+        let mut slow = Digests::load(&directory).expect("just written");
         let mut quick = slow.clone();
         quick.set(one.clone(), entry.clone());
-        quick.save("core").expect("the temporary folder is writable");
+        quick.save("core").expect("the temporary directory is writable");
         slow.reload().expect("just written");
         slow.set(other.clone(), entry.clone());
         slow.retain(|name| *name == other);
-        slow.save("core").expect("the temporary folder is writable");
-        let both = Digests::load(&folder).expect("just written");
-        fs::remove_dir_all(&folder).expect("just written");
+        slow.save("core").expect("the temporary directory is writable");
+        let both = Digests::load(&directory).expect("just written");
+        fs::remove_dir_all(&directory).expect("just written");
         assert_eq!((both.get(&one), both.get(&other)), (Some(&entry), Some(&entry)));
         assert_eq!(both.get(&gone), None);
     }

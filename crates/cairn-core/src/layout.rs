@@ -70,8 +70,8 @@ pub fn export_tar<W: Write>(store: &Store, images: &[(String, Digest)], out: W) 
 
 fn write_tar<W: Write>(store: &Store, named: &BTreeMap<ImageName, Loaded>, out: W) -> Result<W, Error> {
     let mut writer = Writer::new(out);
-    directory(&mut writer, "blobs")?;
-    directory(&mut writer, "blobs/sha256")?;
+    add_directory(&mut writer, "blobs")?;
+    add_directory(&mut writer, "blobs/sha256")?;
     for (digest, size) in blobs(named.values()) {
         copy_blob(store, &mut writer, &digest, size)?;
     }
@@ -82,7 +82,7 @@ fn write_tar<W: Write>(store: &Store, named: &BTreeMap<ImageName, Loaded>, out: 
 }
 
 /// Makes `dir` an OCI layout of these images, whose blobs stay in the store.
-pub fn folder(store: &Store, images: &[(String, Digest)], dir: &Path) -> Result<(), Error> {
+pub fn directory(store: &Store, images: &[(String, Digest)], dir: &Path) -> Result<(), Error> {
     let named = named(store, images)?;
     let blobs = dir.join("blobs");
     if !blobs.exists() {
@@ -231,7 +231,7 @@ fn docker_manifest(images: &BTreeMap<ImageName, Loaded>) -> Value {
     Value::Array(entries.collect())
 }
 
-fn directory<W: Write>(writer: &mut Writer<W>, path: &str) -> Result<(), Error> {
+fn add_directory<W: Write>(writer: &mut Writer<W>, path: &str) -> Result<(), Error> {
     let entry = Entry { path: path.into(), kind: Kind::Dir, mode: 0o755, uid: 0, gid: 0 };
     Ok(writer.append(&entry, &mut io::empty())?)
 }

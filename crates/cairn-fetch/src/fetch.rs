@@ -3,8 +3,8 @@
 //! A definition says `ADD --checksum=sha256:… LOCATION`. The hash is the identity,
 //! the location only a hint, so a source is looked for in this order:
 //!
-//! 1. the user's folders (`CAIRN_SOURCES`, colon-separated): a file named by the hash or
-//!    by the last part of the location; if the folder is an address, by the hash;
+//! 1. the user's directories (`CAIRN_SOURCES`, colon-separated): a file named by the hash or
+//!    by the last part of the location; if the directory is an address, by the hash;
 //! 2. the location itself: an `http(s)` URL, or `${DEBIAN_MIRROR}/pool/…`, which the
 //!    machine's own apt resolves ([`debian`]), or that of another registry ([`clients`]);
 //! 3. the table `mirrors.tsv` ([`mirrors`]): more locations for the same hash, then published
@@ -64,8 +64,8 @@ pub type OnProgress<'a> = &'a mut dyn FnMut(Progress);
 /// Knows the places; holds no state that could change a result.
 #[derive(Default)]
 pub struct Fetcher {
-    /// The user's folders, searched first; one may be the address of a published one.
-    pub folders: Vec<PathBuf>,
+    /// The user's directories, searched first; one may be the address of a published one.
+    pub directories: Vec<PathBuf>,
     /// More places.
     pub mirrors: Mirrors,
     /// The base URL for `${DEBIAN_MIRROR}`; `None` asks apt.
@@ -86,9 +86,9 @@ pub struct Fetcher {
 }
 
 impl Fetcher {
-    /// A fetcher that searches `folders`, then the definition's location, then `mirrors`.
-    pub fn new(folders: Vec<PathBuf>, mirrors: Mirrors, debian_mirror: Option<String>) -> Self {
-        Fetcher { folders, mirrors, debian_mirror, ..Fetcher::default() }
+    /// A fetcher that searches `directories`, then the definition's location, then `mirrors`.
+    pub fn new(directories: Vec<PathBuf>, mirrors: Mirrors, debian_mirror: Option<String>) -> Self {
+        Fetcher { directories, mirrors, debian_mirror, ..Fetcher::default() }
     }
 
     /// Brings the bytes with `checksum` to `into`. On any failure nothing is at `into`.
@@ -134,25 +134,25 @@ impl Fetcher {
 
     /// Downloads a file whose SHA-256 is not known yet, from a registry or a URL that the user gave. Never used for a build.
     pub fn unhashed(&self, location: &str, into: &Path) -> Result<(), AttemptError> {
-        self.unhashed_from(Place::parse(location, Named::ByUser), into)
+        self.unhashed_from(Location::parse(location, Named::ByUser), into)
     }
 
     /// The same for a location from a definition or a lock file, which must be public.
     pub fn unhashed_public(&self, location: &str, into: &Path) -> Result<(), AttemptError> {
-        self.unhashed_from(Place::parse(location, Named::ByDefinition), into)
+        self.unhashed_from(Location::parse(location, Named::ByDefinition), into)
     }
 
-    fn unhashed_from(&self, place: Place, into: &Path) -> Result<(), AttemptError> {
+    fn unhashed_from(&self, place: Location, into: &Path) -> Result<(), AttemptError> {
         match place {
-            Place::Registry(registry, path) => self.registry(registry, &path, None, into, &mut |_| {}),
-            Place::Http(url, named) => self.http().download(&url, named, into, &mut |_| {}),
+            Location::Registry(registry, path) => self.registry(registry, &path, None, into, &mut |_| {}),
+            Location::Http(url, named) => self.http().download(&url, named, into, &mut |_| {}),
             _ => Err(AttemptError::UnknownScheme),
         }
     }
 
     /// Whether a source can be looked for anywhere but in a Debian mirror.
     pub fn has_place_besides_debian(&self, location: &str, checksum: &Digest) -> bool {
-        self.places(location, &[], checksum).iter().any(|place| !matches!(place, Place::Debian(_)))
+        self.places(location, &[], checksum).iter().any(|place| !matches!(place, Location::Debian(_)))
     }
 
     fn announce_snapshots(&self) {
@@ -165,27 +165,29 @@ impl Fetcher {
     }
 
     /// Every place that may have a source, in order, each once.
-    fn places(&self, location: &str, more: &[&str], checksum: &Digest) -> Vec<Place> {
+    fn places(&self, location: &str, more: &[&str], checksum: &Digest) -> Vec<Location> {
         let by_hash = |base: &str| format!("{}/{}", base.trim_end_matches('/'), checksum.hex());
         let mut places = Vec::new();
-        for folder in &self.folders {
-            match folder.to_str().filter(|folder| is_http(folder)) {
-                Some(base) => places.push(Place::Http(by_hash(base), Named::ByUser)),
+        for directory in &self.directories {
+            match directory.to_str().filter(|directory| is_http(directory)) {
+                Some(base) => places.push(Location::Http(by_hash(base), Named::ByUser)),
                 None => {
                     let files =
-                        [checksum.hex(), file_name(location).to_owned()].map(|name| folder.join(name));
-                    places.extend(files.into_iter().filter(|file| file.is_file()).map(Place::File));
+                        [checksum.hex(), file_name(location).to_owned()].map(|name| directory.join(name));
+                    places.extend(files.into_iter().filter(|file| file.is_file()).map(Location::File));
                 }
             }
         }
-        places.push(Place::parse(location, Named::ByDefinition));
+        places.push(Location::parse(location, Named::ByDefinition));
         let more: Vec<&str> = self.mirrors.locations(checksum).chain(more.iter().copied()).collect();
-        places.extend(more.iter().map(|location| Place::parse(location, Named::ByUser)));
+        places.extend(more.iter().map(|location| Location::parse(location, Named::ByUser)));
         let pool = std::iter::once(location).chain(more).find_map(debian::pool_path);
         let kept = self.mirrors.debian.iter().zip(pool.into_iter().cycle());
-        places.extend(kept.map(|(base, path)| Place::parse(&debian::address(base, path), Named::ByUser)));
-        places.extend(self.mirrors.folders.iter().map(|base| Place::parse(&by_hash(base), Named::ByUser)));
-        places.sort_by_key(Place::is_snapshot);
+        places.extend(kept.map(|(base, path)| Location::parse(&debian::address(base, path), Named::ByUser)));
+        places.extend(
+            self.mirrors.directories.iter().map(|base| Location::parse(&by_hash(base), Named::ByUser)),
+        );
+        places.sort_by_key(Location::is_snapshot);
         let mut seen = Vec::new();
         places.retain(|place| {
             !seen.contains(place) && {
@@ -198,7 +200,7 @@ impl Fetcher {
 
     fn attempt(
         &self,
-        place: &Place,
+        place: &Location,
         checksum: &Digest,
         part: &Path,
         progress: OnProgress<'_>,
@@ -217,17 +219,19 @@ impl Fetcher {
 
     fn bring(
         &self,
-        place: &Place,
+        place: &Location,
         checksum: &Digest,
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
         match place {
-            Place::File(path) => Ok(copy_file(path, part)?),
-            Place::Http(url, named) => self.http().download(url, *named, part, progress),
-            Place::Debian(path) => self.debian(path, checksum, part, progress),
-            Place::Registry(registry, path) => self.registry(*registry, path, Some(checksum), part, progress),
-            Place::Unknown(_) => Err(AttemptError::UnknownScheme),
+            Location::File(path) => Ok(copy_file(path, part)?),
+            Location::Http(url, named) => self.http().download(url, *named, part, progress),
+            Location::Debian(path) => self.debian(path, checksum, part, progress),
+            Location::Registry(registry, path) => {
+                self.registry(*registry, path, Some(checksum), part, progress)
+            }
+            Location::Unknown(_) => Err(AttemptError::UnknownScheme),
         }
     }
 
@@ -253,9 +257,9 @@ impl Fetcher {
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
-        match Place::parse(&debian::address(base, path), Named::ByUser) {
-            Place::Http(url, named) => self.http().download(&url, named, part, progress),
-            Place::File(path) => Ok(copy_file(&path, part)?),
+        match Location::parse(&debian::address(base, path), Named::ByUser) {
+            Location::Http(url, named) => self.http().download(&url, named, part, progress),
+            Location::File(path) => Ok(copy_file(&path, part)?),
             _ => Err(AttemptError::Mirror(variable, base.to_owned())),
         }
     }
@@ -267,7 +271,7 @@ impl Fetcher {
 
 /// One place to look in.
 #[derive(Debug, Clone, PartialEq, Eq)]
-enum Place {
+enum Location {
     File(PathBuf),
     Http(String, Named),
     /// A path below a Debian mirror's base, `pool/…`.
@@ -277,37 +281,37 @@ enum Place {
     Unknown(String),
 }
 
-impl Place {
+impl Location {
     fn is_snapshot(&self) -> bool {
-        matches!(self, Place::Http(url, Named::ByUser) if snapshot::split(url).is_some())
+        matches!(self, Location::Http(url, Named::ByUser) if snapshot::split(url).is_some())
     }
 
-    fn parse(location: &str, named: Named) -> Place {
+    fn parse(location: &str, named: Named) -> Location {
         if let Some(path) =
             debian::pool_path(location).filter(|path| !path.split('/').any(|part| part == ".."))
         {
-            Place::Debian(path.to_owned())
+            Location::Debian(path.to_owned())
         } else if let Some((registry, path)) = Registry::split(location) {
-            Place::Registry(registry, path.trim_start_matches('/').to_owned())
+            Location::Registry(registry, path.trim_start_matches('/').to_owned())
         } else if is_http(location) {
-            Place::Http(location.to_owned(), named)
+            Location::Http(location.to_owned(), named)
         } else if let Some(path) = location.strip_prefix("file:") {
             // `file:///srv/x` is the same as `file:/srv/x`.
-            Place::File(PathBuf::from(path.strip_prefix("//").unwrap_or(path)))
+            Location::File(PathBuf::from(path.strip_prefix("//").unwrap_or(path)))
         } else {
-            Place::Unknown(location.to_owned())
+            Location::Unknown(location.to_owned())
         }
     }
 }
 
-impl std::fmt::Display for Place {
+impl std::fmt::Display for Location {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Place::File(path) => write!(f, "{}", path.display()),
-            Place::Http(url, _) => f.write_str(url),
-            Place::Debian(path) => f.write_str(&debian::address(debian::VARIABLE, path)),
-            Place::Registry(registry, path) => write!(f, "{registry}/{path}"),
-            Place::Unknown(text) => f.write_str(text),
+            Location::File(path) => write!(f, "{}", path.display()),
+            Location::Http(url, _) => f.write_str(url),
+            Location::Debian(path) => f.write_str(&debian::address(debian::VARIABLE, path)),
+            Location::Registry(registry, path) => write!(f, "{registry}/{path}"),
+            Location::Unknown(text) => f.write_str(text),
         }
     }
 }

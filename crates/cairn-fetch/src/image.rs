@@ -55,7 +55,7 @@ pub fn from(
     output: &dyn Report,
 ) -> std::result::Result<u64, String> {
     let copy =
-        registry::Repository::at(place).map(|repository| repository.copy(store, manifest)).transpose()?;
+        registry::RegistryClient::at(place).map(|repository| repository.copy(store, manifest)).transpose()?;
     if copy.is_some() || !is_url(place) {
         let directory = copy.as_ref().map_or(Path::new(place), |copy| copy.path());
         let image = layout::import(store, directory, manifest).map_err(|e| e.to_string())?;

@@ -108,22 +108,22 @@ pub fn family(name: &str) -> &str {
 
 /// The answer to a [`Query`].
 #[derive(Debug, Default)]
-pub struct Index {
+pub struct SourceIndex {
     /// The newest first.
     pub packages: Vec<Listed>,
     /// The suites whose index could not be refreshed, or has expired.
     pub outdated: BTreeSet<String>,
 }
 
-impl Index {
+impl SourceIndex {
     /// Refreshes the indexes in the store, and reads them.
     ///
     /// # Errors
     ///
     /// If apt is missing, knows no archive of Debian, or gets no index at all.
-    pub fn open(store: &Store, query: &Query, report: &dyn Report) -> Result<Index> {
+    pub fn open(store: &Store, query: &Query, report: &dyn Report) -> Result<SourceIndex> {
         if query.sources.is_empty() {
-            return Ok(Index::default());
+            return Ok(SourceIndex::default());
         }
         let _lock = store.lock("apt", Lock::Exclusive).map_err(doing("use the store"))?;
         let (lists, outdated) = lists::refresh(&store.home().join("apt"), query, report).map_err(|why| {
@@ -151,7 +151,7 @@ impl Index {
             .collect::<Result<Vec<_>>>()?
             .concat();
         packages.sort_by(|a, b| compare(&b.version, &a.version).then(b.date.cmp(&a.date)));
-        Ok(Index { packages, outdated })
+        Ok(SourceIndex { packages, outdated })
     }
 
     /// Every version of a source package, the newest first.

@@ -30,9 +30,12 @@ fn every_source_has_a_place_that_outlives_debians_mirrors() {
         let lasting = usize::from(matches!(source.url, SourceUrl::Http(_)))
             + more.iter().filter(|place| pool_path(place).is_none()).count()
             + archives
-            + mirrors.folders.len();
+            + mirrors.directories.len();
         assert!(lasting > 0, "{name}: {url} is only on mirrors that delete old files");
-        assert!(1 + more.len() + archives + mirrors.folders.len() > 1, "{name}: {url} has no second place");
+        assert!(
+            1 + more.len() + archives + mirrors.directories.len() > 1,
+            "{name}: {url} has no second place"
+        );
         count += 1;
     }
     assert!(count > 90, "{count} sources");

@@ -91,7 +91,7 @@ fn split(script: &str) -> Vec<Vec<String>> {
     commands
 }
 
-/// `--exclude=PATTERN` and `--exclude PATTERN`: names in the archive, with its folder.
+/// `--exclude=PATTERN` and `--exclude PATTERN`: names in the archive, with its directory.
 fn excluded(arguments: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
     for (place, word) in arguments.iter().enumerate() {

@@ -44,8 +44,8 @@ impl System {
 pub struct Project {
     /// How it is built.
     pub system: System,
-    /// All files are in one folder.
-    pub in_folder: bool,
+    /// All files are in one directory.
+    pub in_directory: bool,
     /// The file that states the licence.
     pub licence_file: Option<String>,
     /// Its SPDX name, if the text is a known one.
@@ -107,7 +107,7 @@ pub fn project(source: impl Read, limits: Limits) -> Result<Project, Error> {
     texts.sort();
     Ok(Project {
         system: system(&top),
-        in_folder: prefix > 0,
+        in_directory: prefix > 0,
         licence_file: texts.first().map(|(_, name, _)| (*name).to_owned()),
         licence: licence::of_project(texts.iter().map(|(_, name, text)| (*name, *text)), fixed_version),
     })

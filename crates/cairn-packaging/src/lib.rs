@@ -15,7 +15,6 @@ pub mod archive;
 pub mod fixes;
 pub mod guess;
 
-mod context;
 pub mod deletions;
 pub mod file_type;
 mod licence;
@@ -26,9 +25,10 @@ pub mod mirror_table;
 pub mod new;
 pub mod opaque;
 pub mod opaque_list;
+mod packager;
 pub mod review;
 pub mod scan;
 pub mod update;
 mod version;
 
-pub use context::Context;
+pub use packager::Packager;

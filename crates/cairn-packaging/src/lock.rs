@@ -8,7 +8,7 @@
 //!
 //! Each format has one reader, for applications and for lists of sources.
 //!
-//! Only what a registry has can be fetched by name: a Git repository or another folder in a lock file is an
+//! Only what a registry has can be fetched by name: a Git repository or another directory in a lock file is an
 //! error that names it, but for the project's own packages, which are in its source archive.
 
 pub mod cargo;
@@ -88,7 +88,7 @@ pub enum Error {
     #[error("it names no package from a registry, so there is nothing to list")]
     Empty,
     #[error("{0} does not come from the registry")]
-    Elsewhere(String),
+    NotInRegistry(String),
     #[error("{0} has no hash")]
     NoHash(String),
     #[error(
@@ -213,7 +213,7 @@ mod tests {
         let lean = super::read(text, Options { omit_dev: true, project: "" }).expect("a lock file");
         assert_eq!(locations(&lean), all[1..]);
         let forge = text.replace(r#""dev""#, r#""resolved": "https://forge.example/c/tarball/v2", "dev""#);
-        assert!(matches!(read(&forge), Err(Error::Elsewhere(what)) if what.contains("forge.example")));
+        assert!(matches!(read(&forge), Err(Error::NotInRegistry(what)) if what.contains("forge.example")));
     }
 
     #[test]
@@ -247,7 +247,7 @@ mod tests {
         assert_eq!(locations(&lock), ["${CRATES_MIRROR}/a/a-0.1.0.crate"]);
         assert_eq!(lock.files[0].hash, sha256(&hash).expect("a hash"));
         let git = text.replace("registry+https", "git+https");
-        assert!(matches!(read(&git), Err(Error::Elsewhere(what)) if what.starts_with("a (git+")));
+        assert!(matches!(read(&git), Err(Error::NotInRegistry(what)) if what.starts_with("a (git+")));
         assert_eq!(read(&text.replace("checksum", "other")), Err(Error::NoHash("a".into())));
     }
 

@@ -1,6 +1,6 @@
 //! Changing `mirrors.tsv`. Comments, line ends and the order of existing lines are kept.
 
-use crate::Context;
+use crate::Packager;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
@@ -9,7 +9,7 @@ use cairn_core::text;
 use cairn_core::tree::{Package, read_text};
 use cairn_fetch::fetch::Mirrors;
 use cairn_fetch::fetch::debian::pool_path;
-use cairn_fetch::index::{Index, Query};
+use cairn_fetch::index::{Query, SourceIndex};
 use cairn_fetch::snapshot;
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -77,20 +77,20 @@ pub fn is_dated(mirrors: &Mirrors, checksum: &Digest) -> bool {
 
 /// Adds a snapshot for each source in Debian's pool that lacks one. Returns how many were added, and the files that
 /// no index lists.
-pub fn complete(context: &Context<'_>, packages: &[&Package]) -> Result<(usize, Vec<String>)> {
-    let mirrors = &context.fetcher.mirrors;
+pub fn complete(packager: &Packager<'_>, packages: &[&Package]) -> Result<(usize, Vec<String>)> {
+    let mirrors = &packager.fetcher.mirrors;
     let sources = packages.iter().flat_map(|package| &package.needs.sources);
     let undated = sources.filter(|(checksum, _)| !is_dated(mirrors, checksum));
     let undated: BTreeMap<_, _> =
         undated.filter_map(|(checksum, source)| Some((checksum, pool(mirrors, checksum, source)?))).collect();
-    let index = Index::open(context.store, &Query::for_files(undated.values()), context.report)?;
-    let (mut table, mut unlisted) = (Table::read(context.root)?, Vec::new());
+    let index = SourceIndex::open(packager.store, &Query::for_files(undated.values()), packager.report)?;
+    let (mut table, mut unlisted) = (Table::read(packager.root)?, Vec::new());
     for (checksum, pool) in &undated {
         match index.listing(checksum) {
-            Some((date, pool)) => table.add(checksum, &[context.snapshot(date, &pool)]),
+            Some((date, pool)) => table.add(checksum, &[packager.snapshot(date, &pool)]),
             None => unlisted.push(pool.clone()),
         }
     }
-    table.write(context.root)?;
+    table.write(packager.root)?;
     Ok((undated.len() - unlisted.len(), unlisted))
 }

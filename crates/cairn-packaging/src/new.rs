@@ -10,13 +10,13 @@ pub(crate) mod template;
 use crate::archive::Limits;
 use crate::mirror_table::Table;
 use crate::version::is_prerelease;
-use crate::{Context, guess};
+use crate::{Packager, guess};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::{Name, RECIPE, TEST};
 use cairn_core::url::is_http;
 use cairn_fetch::fetch::debian::spelled;
-use cairn_fetch::index::{Index, Query};
+use cairn_fetch::index::{Query, SourceIndex};
 use cairn_fetch::sources::{import, import_with};
 use std::collections::BTreeSet;
 use std::fs;
@@ -42,12 +42,12 @@ pub struct Archive {
 
 /// Writes a definition and a test into `dir`. Returns what the archive says of itself, and its version.
 pub fn draft(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     name: &Name,
     archive: &Archive,
     dir: &Path,
 ) -> Result<(guess::Project, String)> {
-    let file = context.store.open_source(&archive.checksum).map_err(doing("read the store"))?;
+    let file = packager.store.open_source(&archive.checksum).map_err(doing("read the store"))?;
     let looked = guess::project(file, Limits::default());
     let looked = looked.map_err(|e| Failure::failed(format!("cannot read {}", archive.url)).because(&e))?;
     let version = guess::version(&archive.url).ok_or_else(|| {
@@ -55,14 +55,14 @@ pub fn draft(
             .hint("give a file that is called NAME-VERSION.tar.gz, or --url with such an address")
     })?;
     let builds =
-        |name: &str| name.parse::<Name>().is_ok_and(|name| context.tree.packages.contains_key(&name));
+        |name: &str| name.parse::<Name>().is_ok_and(|name| packager.tree.packages.contains_key(&name));
     let draft =
         Draft { name, version: &version, url: &archive.url, checksum: archive.checksum, looked: &looked };
     write(dir, RECIPE, &draft.recipe(&builds))?;
     write(dir, TEST, &draft.test(&builds))?;
-    let mut table = Table::read(context.root)?;
+    let mut table = Table::read(packager.root)?;
     table.add(&archive.checksum, &archive.places);
-    table.write(context.root)?;
+    table.write(packager.root)?;
     Ok((looked, version))
 }
 
@@ -74,10 +74,10 @@ pub fn write(dir: &Path, name: &str, text: &str) -> Result<()> {
 }
 
 /// Brings the archive into the store, whatever it was called on the command line.
-pub fn archive(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
-    let (given, store) = (args.source, context.store);
+pub fn archive(packager: &Packager<'_>, args: &Request<'_>) -> Result<Archive> {
+    let (given, store) = (args.source, packager.store);
     let (url, checksum) = if is_http(given) {
-        (given, import_with(store, given, |file| context.fetcher.unhashed(given, file))?)
+        (given, import_with(store, given, |file| packager.fetcher.unhashed(given, file))?)
     } else if Path::new(given).is_file() {
         let url = args.url.ok_or_else(|| {
             Failure::usage(format!("the definition needs an address for {given}"))
@@ -85,18 +85,18 @@ pub fn archive(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
         })?;
         (url, import(store, Path::new(given))?)
     } else {
-        return debian(context, args);
+        return debian(packager, args);
     };
     Ok(Archive { checksum, url: url.to_owned(), places: Vec::new() })
 }
 
 /// The newest upstream archive of a Debian source package that can still be downloaded.
-fn debian(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
+fn debian(packager: &Packager<'_>, args: &Request<'_>) -> Result<Archive> {
     let name = args.source;
     let by_url = format!("cairn new {} https://…/{name}-VERSION.tar.gz", args.name);
     let unknown = |why: &str| format!("can't find {name}: it is neither an address nor a file, and {why}");
     let query = Query { sources: [name.to_owned()].into(), ..Query::default() };
-    let index = Index::open(context.store, &query, context.report)
+    let index = SourceIndex::open(packager.store, &query, packager.report)
         .map_err(|failure| Failure { what: unknown(&failure.what), ..failure })?;
     let mut known = index.sources(name);
     if known.is_empty() {
@@ -111,8 +111,8 @@ fn debian(context: &Context<'_>, args: &Request<'_>) -> Result<Archive> {
         if !tried.insert(pool.clone()) {
             continue;
         }
-        let (url, places) = (spelled(&pool), vec![context.snapshot(package.date, &pool)]);
-        match context.download(&url, &places, &file.digest) {
+        let (url, places) = (spelled(&pool), vec![packager.snapshot(package.date, &pool)]);
+        match packager.download(&url, &places, &file.digest) {
             Ok(_) => return Ok(Archive { checksum: file.digest, url, places }),
             Err(error) => failed = failed.cause(error.what),
         }

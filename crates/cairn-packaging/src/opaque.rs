@@ -8,10 +8,10 @@ use crate::file_type::Kind;
 use crate::opaque_list::Line;
 use crate::scan::Found;
 
-/// Files of one folder that are neither deleted nor listed.
+/// Files of one directory that are neither deleted nor listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unexplained {
-    /// The folder, empty for that of the archive; or the file, if it is one.
+    /// The directory, empty for that of the archive; or the file, if it is one.
     pub path: String,
     /// What they are, in one line.
     pub what: String,
@@ -20,7 +20,7 @@ pub struct Unexplained {
 /// What a person has to look at.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Review {
-    /// By folder.
+    /// By directory.
     pub unexplained: Vec<Unexplained>,
     /// Numbers of the lines of `opaque` that fit nothing.
     pub idle: Vec<usize>,
@@ -49,19 +49,19 @@ pub fn review(found: &[Found], removed: &[String], listed: &[Line]) -> Result<Re
             explained = true;
         }
         if !explained {
-            open.entry(folder(&one.path)).or_default().push(one);
+            open.entry(directory(&one.path)).or_default().push(one);
         }
     }
-    review.unexplained = open.into_iter().map(|(folder, files)| unexplained(folder, &files)).collect();
+    review.unexplained = open.into_iter().map(|(directory, files)| unexplained(directory, &files)).collect();
     review.idle = listed.iter().map(|line| line.number).filter(|number| !used.contains(number)).collect();
     Ok(review)
 }
 
-fn folder(path: &str) -> &str {
-    path.rsplit_once('/').map_or("", |(folder, _)| folder)
+fn directory(path: &str) -> &str {
+    path.rsplit_once('/').map_or("", |(directory, _)| directory)
 }
 
-fn unexplained(folder: &str, files: &[&Found]) -> Unexplained {
+fn unexplained(directory: &str, files: &[&Found]) -> Unexplained {
     if let [one] = files {
         let what = format!("{}, {} bytes", one.kind.describe(), one.bytes);
         return Unexplained { path: one.path.clone(), what };
@@ -72,7 +72,7 @@ fn unexplained(folder: &str, files: &[&Found]) -> Unexplained {
         kinds.iter().map(|(kind, count)| format!("{count} × {}", kind.describe())).collect();
     let first = files.first().map_or("", |one| one.path.as_str());
     let first = first.rsplit('/').next().unwrap_or_default();
-    Unexplained { path: folder.to_owned(), what: format!("{}, as {first}", kinds.join(", ")) }
+    Unexplained { path: directory.to_owned(), what: format!("{}, as {first}", kinds.join(", ")) }
 }
 
 #[cfg(test)]

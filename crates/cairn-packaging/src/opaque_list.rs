@@ -7,7 +7,7 @@
 //! ```
 //!
 //! One line a pattern: a path or pattern as in an ignore file, blanks, and the reason.
-//! The paths are those in the source archive, without the folder all files are in. A
+//! The paths are those in the source archive, without the directory all files are in. A
 //! pattern that fits a directory fits all in it. The file is no part of the package's
 //! context: a better reason does not rebuild anything.
 //!

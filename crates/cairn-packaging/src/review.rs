@@ -25,9 +25,9 @@ use std::process::Command;
 
 /// Where a review is written to. Control characters are escaped on the way.
 #[derive(Clone, Copy)]
-pub struct Report<'a>(pub &'a dyn Fn(&str));
+pub struct ReviewWriter<'a>(pub &'a dyn Fn(&str));
 
-impl Report<'_> {
+impl ReviewWriter<'_> {
     pub fn heading(self, text: &str) {
         self.text(&format!("\n==== {text}\n"));
     }
@@ -46,7 +46,7 @@ impl Report<'_> {
 }
 
 /// The Containerfile, and the names of what lies beside it.
-pub fn definition(out: Report<'_>, package: &Package) -> Result<()> {
+pub fn definition(out: ReviewWriter<'_>, package: &Package) -> Result<()> {
     out.heading(&format!("definition of {}", package.name));
     out.text(&package.recipe.text);
     for file in &package.files {

@@ -1,6 +1,6 @@
 //! Every file of a source archive that nobody can read.
 //!
-//! An archive inside the archive is a folder like others if it can be looked into: then
+//! An archive inside the archive is a directory like others if it can be looked into: then
 //! the files in it are told, not itself. One level more is not looked into, so there the
 //! archive is told. What is found is kept as text, a line a file:
 //!
@@ -22,7 +22,7 @@ pub const INSIDE: char = '!';
 /// A file that is no text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Found {
-    /// In the archive, without the folder that all its files are in.
+    /// In the archive, without the directory that all its files are in.
     pub path: String,
     /// What it is.
     pub kind: Kind,
@@ -62,7 +62,7 @@ pub fn scan(mut source: impl Read, limits: Limits) -> Result<Vec<Found>, Error> 
 type OnLook<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> io::Result<Vec<Found>>;
 
 /// Looks at every file of an archive with `one`; gives what it found, sorted and without
-/// the common folder, and whether the archive was read to its end.
+/// the common directory, and whether the archive was read to its end.
 fn files(source: impl Read, limits: Limits, one: OnLook<'_>) -> (Vec<Found>, Result<(), Error>) {
     let mut found = Vec::new();
     let mut root = Root::default();
@@ -121,7 +121,7 @@ fn file(path: &str, head: &[u8], content: &mut dyn Read) -> io::Result<Vec<Found
     Ok(if kind == Kind::Text { Vec::new() } else { vec![found] })
 }
 
-/// The folder that all files of an archive are in.
+/// The directory that all files of an archive are in.
 #[derive(Debug, Default)]
 pub(crate) struct Root {
     name: Option<String>,
@@ -258,7 +258,7 @@ mod tests {
     }
 
     #[test]
-    fn a_folder_is_cut_off_only_if_everything_is_in_it() {
+    fn a_directory_is_cut_off_only_if_everything_is_in_it() {
         assert_eq!(lines(&tar(&[("x/a", b"\0"), ("y/b", b"")])), ["x/a bytes of no known kind 1"]);
         assert_eq!(lines(&tar(&[("x/a", b"\0"), ("b", b"")])), ["x/a bytes of no known kind 1"]);
         assert_eq!(lines(&tar(&[("x/a", b"\0"), ("x/b", b"")])), ["a bytes of no known kind 1"]);

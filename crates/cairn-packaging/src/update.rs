@@ -19,7 +19,7 @@ pub mod plan;
 mod registry;
 pub(crate) mod upstream;
 
-use crate::Context;
+use crate::Packager;
 use crate::new::locked;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
@@ -81,7 +81,7 @@ impl Proposal {
 
 /// Rewrites a list that `cairn new` made from a lock file. Returns the numbers of files and of changed lines.
 pub fn relock(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     package: &Package,
     file: &Path,
     omit_dev: bool,
@@ -90,7 +90,7 @@ pub fn relock(
         Failure::usage(format!("{} was not generated from a lock file", package.name))
             .suggest(format!("new crates/NAME {}", file.display()))
     })?;
-    let list = locked::list(context, &package.name, file, omit_dev || heading.contains("--omit-dev"))?;
+    let list = locked::list(packager, &package.name, file, omit_dev || heading.contains("--omit-dev"))?;
     let changed =
         list.recipe.lines().filter(|line| !package.recipe.text.lines().any(|had| had == *line)).count();
     write_whole(&package.dir.join(RECIPE), list.recipe.as_bytes())?;

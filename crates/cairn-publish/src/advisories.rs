@@ -19,7 +19,7 @@ use cairn_core::tree::Name;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::folder::{Error, Folder};
+use crate::directory::{Directory, Error};
 
 /// An image and what is in it.
 #[derive(Debug)]
@@ -34,24 +34,24 @@ type Fixes<'a> = BTreeMap<&'a str, (&'a Component, BTreeSet<String>)>;
 
 /// Writes all documents. `repository` is where the images are pulled from, `day` when their list last changed,
 /// as `2026-12-21T09:00:00Z`.
-pub fn write(folder: &Folder, repository: &str, day: &str, images: &[Scanned]) -> Result<(), Error> {
+pub fn write(directory: &Directory, repository: &str, day: &str, images: &[Scanned]) -> Result<(), Error> {
     let by_cve = fixes_by_cve(images);
     if by_cve.is_empty() {
         // OpenVEX requires at least one statement.
-        let path = folder.path("vex.json");
+        let path = directory.path("vex.json");
         if path.exists() {
             std::fs::remove_file(&path).map_err(|source| Error::Write { path, source })?;
         }
     } else {
-        folder.put("vex.json", vex(repository, day, &by_cve).indented().as_bytes())?;
+        directory.put("vex.json", vex(repository, day, &by_cve).indented().as_bytes())?;
     }
     let mut all = Vec::new();
     for (cve, fixes) in &by_cve {
         let record = osv(cve, day, fixes);
-        folder.put(&format!("osv/CAIRN-{cve}.json"), record.indented().as_bytes())?;
+        directory.put(&format!("osv/CAIRN-{cve}.json"), record.indented().as_bytes())?;
         all.push(record);
     }
-    folder.put("osv/all.json", Value::Array(all).compact().as_bytes()).map(drop)
+    directory.put("osv/all.json", Value::Array(all).compact().as_bytes()).map(drop)
 }
 
 fn fixes_by_cve(images: &[Scanned]) -> BTreeMap<&str, Fixes<'_>> {

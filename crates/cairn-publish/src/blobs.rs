@@ -1,6 +1,6 @@
 //! Files named by their hash: copied from the store, checked, and repaired.
 
-use crate::folder::{Error, Folder, blob_path, source_path};
+use crate::directory::{Directory, Error, blob_path, source_path};
 use cairn_core::digest::{self, Digest};
 use cairn_core::image::{self, Image};
 use cairn_core::report::Report;
@@ -14,14 +14,14 @@ use std::io::{self, Read, Write};
 
 /// Keeps `blobs/` and `sources/` whole.
 pub struct Blobs<'a> {
-    pub folder: &'a Folder,
+    pub directory: &'a Directory,
     pub store: &'a Store,
     pub report: &'a dyn Report,
     /// Blobs that this run has hashed.
     pub checked: BTreeSet<Digest>,
 }
 
-/// An image whose blobs are all in the folder.
+/// An image whose blobs are all in the directory.
 pub struct Stored {
     pub image: Image,
     pub manifest: Vec<u8>,
@@ -59,18 +59,18 @@ impl Blobs<'_> {
     /// Puts a source into `sources/`, if the store has it; gives whether it is there.
     pub fn source(&self, hash: &Digest) -> Result<bool, Error> {
         let path = source_path(hash);
-        if has_hash(File::open(self.folder.path(&path)), hash) {
+        if has_hash(File::open(self.directory.path(&path)), hash) {
             return Ok(true);
         }
         let Ok(source) = self.store.open_source(hash) else { return Ok(false) };
         self.announce_repair(&path);
-        self.folder.write(&path, |file| copy(source, file, hash))?;
+        self.directory.write(&path, |file| copy(source, file, hash))?;
         Ok(true)
     }
 
     fn document(&mut self, digest: &Digest) -> Result<Vec<u8>, Error> {
         self.blob(digest)?;
-        fs::read(self.folder.path(&blob_path(digest))).map_err(Error::Read)
+        fs::read(self.directory.path(&blob_path(digest))).map_err(Error::Read)
     }
 
     /// A blob and its compressed copy. Either one, or the store, restores the other.
@@ -79,23 +79,23 @@ impl Blobs<'_> {
             return Ok(());
         }
         let (plain, packed) = (blob_path(digest), blob_path(digest) + ".gz");
-        let folder = self.folder;
-        let unpacked = || File::open(folder.path(&packed)).map(GzDecoder::new);
+        let directory = self.directory;
+        let unpacked = || File::open(directory.path(&packed)).map(GzDecoder::new);
         let packed_is_whole = has_hash(unpacked(), digest);
-        if !has_hash(File::open(folder.path(&plain)), digest) {
+        if !has_hash(File::open(directory.path(&plain)), digest) {
             let source: Box<dyn Read> = match self.store.open_blob(digest) {
                 Ok(blob) => Box::new(blob),
                 Err(_) if packed_is_whole => Box::new(unpacked().map_err(Error::Read)?),
                 Err(_) => return Err(Error::Lost(*digest)),
             };
             self.announce_repair(&plain);
-            folder.write(&plain, |file| copy(source, file, digest))?;
+            directory.write(&plain, |file| copy(source, file, digest))?;
         }
         if !packed_is_whole {
             self.announce_repair(&packed);
-            folder.write(&packed, |file| {
+            directory.write(&packed, |file| {
                 let mut encoder = GzEncoder::new(file, Compression::best());
-                copy(File::open(folder.path(&plain))?, &mut encoder, digest)?;
+                copy(File::open(directory.path(&plain))?, &mut encoder, digest)?;
                 encoder.finish().map(drop)
             })?;
         }
@@ -104,12 +104,12 @@ impl Blobs<'_> {
     }
 
     fn sizes(&self, digest: &Digest) -> (u64, u64) {
-        let size = |path: String| fs::metadata(self.folder.path(&path)).map_or(0, |meta| meta.len());
+        let size = |path: String| fs::metadata(self.directory.path(&path)).map_or(0, |meta| meta.len());
         (size(blob_path(digest)), size(blob_path(digest) + ".gz"))
     }
 
     fn announce_repair(&self, path: &str) {
-        if self.folder.path(path).exists() {
+        if self.directory.path(path).exists() {
             self.report.note(&format!("Repairing {path}"));
         }
     }

@@ -22,7 +22,7 @@ use self::front::FrontPage;
 use self::package::{FilesPage, PackagePage};
 use self::picture::Picture;
 use crate::contents::File;
-use crate::folder::{Error, Folder};
+use crate::directory::{Directory, Error};
 
 /// `catalogue.toml` at the top of the tree.
 #[derive(Debug, Default, serde::Deserialize)]
@@ -87,7 +87,7 @@ pub struct Entry {
     pub files: u64,
     /// The package and the blob of each SBOM.
     pub sboms: Vec<(String, Digest)>,
-    /// The path of its Containerfile in the folder.
+    /// The path of its Containerfile in the directory.
     pub recipe: Option<String>,
     /// Every published image of the package.
     pub versions: Vec<Version>,
@@ -113,7 +113,7 @@ type Pages<'a> = BTreeMap<&'a Name, &'a Entry>;
 pub struct Source {
     pub place: String,
     pub hash: Digest,
-    /// In `sources/` of the folder.
+    /// In `sources/` of the directory.
     pub here: bool,
 }
 
@@ -124,7 +124,7 @@ impl Source {
 }
 
 /// Writes all pages. The front page comes last: it names the others.
-pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Error> {
+pub fn write(directory: &Directory, site: &Site, entries: &[Entry]) -> Result<(), Error> {
     let mut users: BTreeMap<&Name, Vec<&Name>> = BTreeMap::new();
     for entry in entries {
         for need in &entry.needs {
@@ -132,22 +132,22 @@ pub fn write(folder: &Folder, site: &Site, entries: &[Entry]) -> Result<(), Erro
         }
     }
     let pages: Pages<'_> = entries.iter().map(|entry| (&entry.name, entry)).collect();
-    folder.put("copy.js", include_bytes!("catalogue/copy.js"))?;
-    folder.put("style.css", include_bytes!("catalogue/style.css"))?;
-    folder.put("search.js", include_bytes!("catalogue/search.js"))?;
+    directory.put("copy.js", include_bytes!("catalogue/copy.js"))?;
+    directory.put("style.css", include_bytes!("catalogue/style.css"))?;
+    directory.put("search.js", include_bytes!("catalogue/search.js"))?;
     for entry in entries {
         let used_by = users.get(&entry.name).map_or(&[][..], Vec::as_slice);
         let (upstream, picture) = (upstream::url(entry, &pages), Picture::new(entry, used_by, &pages));
         let page = PackagePage { site, entry, upstream, picture }.to_string();
-        folder.put(&format!("{}/index.html", entry.name), page.as_bytes())?;
+        directory.put(&format!("{}/index.html", entry.name), page.as_bytes())?;
     }
-    folder.put("index.html", FrontPage { site, entries }.to_string().as_bytes())?;
+    directory.put("index.html", FrontPage { site, entries }.to_string().as_bytes())?;
     Ok(())
 }
 
 /// Writes the page with the files of one image.
-pub fn files(folder: &Folder, site: &Site, name: &Name, files: &[File]) -> Result<(), Error> {
-    folder
+pub fn files(directory: &Directory, site: &Site, name: &Name, files: &[File]) -> Result<(), Error> {
+    directory
         .put(&format!("{name}/files.html"), FilesPage { site, name, files }.to_string().as_bytes())
         .map(drop)
 }

@@ -5,7 +5,7 @@ use cairn_core::tar::{Accept, Kind, ReadError, Reader};
 use std::collections::BTreeMap;
 use std::io::{BufReader, Read};
 
-use crate::folder::{Error, Folder, blob_path};
+use crate::directory::{Directory, Error, blob_path};
 
 /// Where packages keep what they say of themselves: `NAME.spdx.json`.
 const SBOMS: &[u8] = b"var/lib/db/sbom/";
@@ -19,7 +19,7 @@ pub struct Contents {
     pub sboms: Vec<Vec<u8>>,
 }
 
-/// A file of the image. Folders are left out.
+/// A file of the image. Directories are left out.
 #[derive(Debug)]
 pub struct File {
     pub path: String,
@@ -30,11 +30,11 @@ pub struct File {
 }
 
 /// Reads all layers: of several, the topmost that has a path counts.
-pub fn read(folder: &Folder, image: &Image) -> Result<Contents, Error> {
+pub fn read(directory: &Directory, image: &Image) -> Result<Contents, Error> {
     let mut files: BTreeMap<Vec<u8>, (File, Option<Vec<u8>>)> = BTreeMap::new();
     for layer in &image.layers {
         let damaged = |source: ReadError| Error::Layer { layer: layer.digest, source };
-        let layer = std::fs::File::open(folder.path(&blob_path(&layer.digest))).map_err(Error::Read)?;
+        let layer = std::fs::File::open(directory.path(&blob_path(&layer.digest))).map_err(Error::Read)?;
         let layer = BufReader::with_capacity(1 << 20, layer);
         let mut reader = Reader::new(layer, Accept::Layer);
         while let Some(entry) = reader.next_entry().map_err(damaged)? {

@@ -1,13 +1,13 @@
 //! What a client without a clone needs: the tree's roots, signatures and snapshots, and a policy for podman.
 
-use crate::folder::{Error, Folder};
+use crate::directory::{Directory, Error};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind};
 use cairn_core::report::Report;
 use cairn_sign::export;
 use cairn_trust::bundle::Bundle;
 use cairn_trust::collect;
-use cairn_trust::folder::{Evidence, root_file};
+use cairn_trust::directory::{Evidence, root_file};
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::Judge;
 use flate2::Compression;
@@ -27,13 +27,13 @@ pub struct Update {
 impl Update {
     /// `judge` has read the tree that `new` is from. `place` is the name that images are pulled under.
     pub fn prepare(
-        folder: &Folder,
+        directory: &Directory,
         mut new: Bundle,
         judge: &Judge,
         place: &str,
         report: &dyn Report,
     ) -> Result<Update, Failure> {
-        let old = published(folder).unwrap_or_default();
+        let old = published(directory).unwrap_or_default();
         let next = judge.trust.root.version.saturating_add(1);
         if old.files.contains_key(&root_file(next)) {
             let what =
@@ -57,34 +57,34 @@ impl Update {
         Ok(Update { old, new, podman_policy })
     }
 
-    pub fn write(&self, folder: &Folder) -> Result<(), Error> {
+    pub fn write(&self, directory: &Directory) -> Result<(), Error> {
         for (path, bytes) in &self.new.files {
-            folder.put(path, bytes)?;
+            directory.put(path, bytes)?;
         }
         self.old
             .files
             .keys()
             .filter(|path| !self.new.files.contains_key(*path))
-            .try_for_each(|path| folder.remove(path))?;
+            .try_for_each(|path| directory.remove(path))?;
         match &self.podman_policy {
-            Some(policy) => drop(folder.put("policy.json", policy.as_bytes())?),
+            Some(policy) => drop(directory.put("policy.json", policy.as_bytes())?),
             // Before the first run with evidence, a file of that name is somebody's own.
             None if self.old.files.is_empty() => {}
-            None => folder.remove("policy.json")?,
+            None => directory.remove("policy.json")?,
         }
         // The sum goes first: an old one beside a new bundle would keep clients from downloading it.
         let bytes = self.new.to_bytes();
-        folder.put("evidence.sha256", format!("{}\n", Digest::of(&bytes).hex()).as_bytes())?;
+        directory.put("evidence.sha256", format!("{}\n", Digest::of(&bytes).hex()).as_bytes())?;
         if self.old != *self.new {
-            folder.put("evidence.gz", &compress(&bytes))?;
+            directory.put("evidence.gz", &compress(&bytes))?;
         }
         Ok(())
     }
 }
 
-fn published(folder: &Folder) -> Option<Bundle> {
+fn published(directory: &Directory) -> Option<Bundle> {
     let mut bytes = Vec::new();
-    GzDecoder::new(File::open(folder.path("evidence.gz")).ok()?).read_to_end(&mut bytes).ok()?;
+    GzDecoder::new(File::open(directory.path("evidence.gz")).ok()?).read_to_end(&mut bytes).ok()?;
     Bundle::parse(&bytes)
 }
 

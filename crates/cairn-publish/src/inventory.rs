@@ -1,7 +1,7 @@
-//! What a published folder holds. It is read from the files that clients read, and each fact
+//! What a published directory holds. It is read from the files that clients read, and each fact
 //! stands in more than one of them, so a damaged file loses nothing.
 
-use crate::folder::Folder;
+use crate::directory::Directory;
 use cairn_core::digest::Digest;
 use cairn_core::index::{Index, TaggedImage};
 use cairn_core::json::Value;
@@ -46,10 +46,10 @@ impl Holdings {
 
 pub type Inventory = BTreeMap<Name, Holdings>;
 
-/// `files` are all files of the folder. Of several paths, the tags of the one with `prefix` count.
-pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventory {
+/// `files` are all files of the directory. Of several paths, the tags of the one with `prefix` count.
+pub fn read(directory: &Directory, files: &BTreeSet<String>, prefix: &str) -> Inventory {
     let mut inventory = Inventory::new();
-    let index = Index::parse(&fs::read(folder.path("index.json")).unwrap_or_default()).unwrap_or_default();
+    let index = Index::parse(&fs::read(directory.path("index.json")).unwrap_or_default()).unwrap_or_default();
     let mut platforms = BTreeMap::new();
     for TaggedImage { name, tag, platform, image } in index.tagged() {
         let holdings = inventory.entry(name).or_default();
@@ -65,12 +65,12 @@ pub fn read(folder: &Folder, files: &BTreeSet<String>, prefix: &str) -> Inventor
             holdings.images.extend(image.parse::<Digest>().ok());
         } else if let Some((name, path, reference)) = split(file, "v2/", "/manifests") {
             let reference = reference.strip_suffix(".manifest").unwrap_or(reference);
-            let bytes = fs::read(folder.path(file)).unwrap_or_default();
+            let bytes = fs::read(directory.path(file)).unwrap_or_default();
             let (image, holdings) = (Digest::of(&bytes), inventory.entry(name.clone()).or_default());
             holdings.paths.insert(path.to_owned());
             if layout::tag(reference) == reference {
                 let single = || {
-                    let platform = platforms.get(&image).copied().or_else(|| platform_of(folder, &bytes));
+                    let platform = platforms.get(&image).copied().or_else(|| platform_of(directory, &bytes));
                     vec![(platform.unwrap_or_default(), image)]
                 };
                 for entry in Index::parse(&bytes).and_then(|index| index.images()).unwrap_or_else(single) {
@@ -98,9 +98,9 @@ fn is_image(document: &[u8]) -> bool {
         .is_ok_and(|value| value.get("subject").is_none() && matches!(Index::of(&value), Ok(None)))
 }
 
-fn platform_of(folder: &Folder, manifest: &[u8]) -> Option<Platform> {
+fn platform_of(directory: &Directory, manifest: &[u8]) -> Option<Platform> {
     let config = cairn_core::image::config_of(manifest).ok()?;
-    folder.json(&format!("blobs/sha256/{}", config.hex()))?.get("architecture")?.as_str()?.parse().ok()
+    directory.json(&format!("blobs/sha256/{}", config.hex()))?.get("architecture")?.as_str()?.parse().ok()
 }
 
 /// The package, PATH and LAST of `{top}PATH{kind}/LAST`.

@@ -1,4 +1,4 @@
-//! Finished images as a folder of plain files, which any web server or object store hands out.
+//! Finished images as a directory of plain files, which any web server or object store hands out.
 //!
 //! ```text
 //! DIR/
@@ -29,8 +29,8 @@ pub mod advisories;
 mod blobs;
 pub mod catalogue;
 pub mod contents;
+mod directory;
 mod evidence;
-mod folder;
 mod inventory;
 mod metadata;
 pub mod outgoing;
@@ -42,4 +42,4 @@ mod referrer;
 mod registry;
 pub mod repository;
 
-pub use folder::{Error, Folder};
+pub use directory::{Directory, Error};

@@ -5,7 +5,7 @@ use crate::advisories::Component;
 use crate::blobs::Stored;
 use crate::catalogue::{Entry, Source};
 use crate::contents::Contents;
-use crate::folder::{Folder, blob_path, source_path};
+use crate::directory::{Directory, blob_path, source_path};
 use crate::referrer::Referrer;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
@@ -42,10 +42,10 @@ pub fn recipe_path(name: &Name, image: &Digest) -> String {
 
 impl Metadata {
     /// From its own file, or else from `image.json` if that is about this image.
-    pub fn read(folder: &Folder, name: &Name, image: &Digest) -> Option<Metadata> {
+    pub fn read(directory: &Directory, name: &Name, image: &Digest) -> Option<Metadata> {
         let files = [path(name, image), format!("{name}/image.json")];
         let is_about_it = |kept: &Value| kept.get("image") == Some(&Value::from(image.to_string()));
-        let kept = files.iter().filter_map(|file| folder.json(file)).find(is_about_it)?;
+        let kept = files.iter().filter_map(|file| directory.json(file)).find(is_about_it)?;
         // Without this member, the layers must be read again.
         kept.get("files")?;
         let mut metadata: Metadata = kept.to().ok()?;
@@ -110,11 +110,11 @@ impl Metadata {
     }
 
     /// What its page says.
-    pub fn entry(&self, folder: &Folder, name: &Name, stored: &Stored, verdict: Rc<Verdict>) -> Entry {
+    pub fn entry(&self, directory: &Directory, name: &Name, stored: &Stored, verdict: Rc<Verdict>) -> Entry {
         let source = |(hash, url): (&Digest, &String)| Source {
             place: url.clone(),
             hash: *hash,
-            here: folder.path(&source_path(hash)).exists(),
+            here: directory.path(&source_path(hash)).exists(),
         };
         Entry {
             name: name.clone(),
@@ -142,9 +142,10 @@ impl Metadata {
                         Digest::of(text.as_bytes()),
                     )
                 })
-                .filter(|(_, hash)| folder.path(&blob_path(hash)).exists())
+                .filter(|(_, hash)| directory.path(&blob_path(hash)).exists())
                 .collect(),
-            recipe: Some(recipe_path(name, &stored.image.manifest)).filter(|path| folder.path(path).exists()),
+            recipe: Some(recipe_path(name, &stored.image.manifest))
+                .filter(|path| directory.path(path).exists()),
             versions: Vec::new(),
         }
     }

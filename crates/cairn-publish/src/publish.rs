@@ -1,4 +1,4 @@
-//! Publishing adds and repairs. Every image in the folder is judged again, whoever put it there.
+//! Publishing adds and repairs. Every image in the directory is judged again, whoever put it there.
 
 mod site;
 mod state;
@@ -6,8 +6,8 @@ mod state;
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
 use crate::catalogue::{self, Entry, Site, Version};
+use crate::directory::{Directory, Error};
 use crate::evidence;
-use crate::folder::{Error, Folder};
 use crate::inventory::{self, Holdings};
 use crate::metadata::{self, Metadata};
 use crate::outgoing::Outgoing;
@@ -46,7 +46,7 @@ pub struct Request<'a> {
     pub report: &'a dyn Report,
 }
 
-/// What the folder holds afterwards.
+/// What the directory holds afterwards.
 #[derive(Default)]
 pub struct Summary {
     /// The name that images are pulled under; empty if nobody has said it.
@@ -59,7 +59,7 @@ pub struct Summary {
     pub images: usize,
     /// Their compressed bytes.
     pub packed: u64,
-    /// Sources that neither the folder nor the store has.
+    /// Sources that neither the directory nor the store has.
     pub absent_sources: usize,
     /// Images that could not be repaired, each with the reason.
     pub damaged: Vec<String>,
@@ -68,15 +68,15 @@ pub struct Summary {
 /// Publishes into `dir`.
 pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     let failed = || doing::<Error>(format!("publish to {}", dir.display()));
-    let folder = Folder::open(dir).map_err(failed())?;
-    let mut state = State::read(&folder);
+    let directory = Directory::open(dir).map_err(failed())?;
+    let mut state = State::read(&directory);
     state.advance(request.gate)?;
     let judge = request.gate.judge().ok();
     state.repository =
         request.repository.clone().or(state.repository).or_else(|| Repository::signed(&judge?.trust.policy));
     let prepare = |judge| {
         evidence::Update::prepare(
-            &folder,
+            &directory,
             collect::bundle(request.gate)?,
             judge,
             &state.place(),
@@ -88,12 +88,12 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     site.has_podman_policy = evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
     let run = Run {
         request,
-        folder: &folder,
+        directory: &directory,
         site,
         evidence,
         versions: Vec::new(),
         blobs: Blobs {
-            folder: &folder,
+            directory: &directory,
             store: request.store,
             report: request.report,
             checked: BTreeSet::new(),
@@ -109,7 +109,7 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
 /// One run, and what it collects for the files that list everything.
 struct Run<'a> {
     request: &'a Request<'a>,
-    folder: &'a Folder,
+    directory: &'a Directory,
     site: Site,
     evidence: Option<evidence::Update>,
     /// Of the package that is being written.
@@ -123,11 +123,11 @@ struct Run<'a> {
 
 impl Run<'_> {
     fn all(mut self, state: &State, day: &str) -> Result<Summary, Error> {
-        let (folder, request) = (self.folder, self.request);
+        let (directory, request) = (self.directory, self.request);
         let prefix = state.repository.as_ref().map(Repository::prefix).unwrap_or_default();
-        let mut inventory = inventory::read(folder, &folder.sweep()?, &prefix);
+        let mut inventory = inventory::read(directory, &directory.sweep()?, &prefix);
         let had_indexes = inventory.values().any(Holdings::has_index);
-        state.write(folder)?;
+        state.write(directory)?;
         // Votes are taken back first, so that no later failure leaves them in place.
         for (name, holdings) in &inventory {
             holdings.images.iter().try_for_each(|image| self.votes(name, holdings, image))?;
@@ -157,19 +157,19 @@ impl Run<'_> {
             }
             self.package(name, holdings, new)?;
         }
-        folder.sync()?;
+        directory.sync()?;
         // The evidence names images, so it follows them.
-        self.evidence.iter().try_for_each(|evidence| evidence.write(folder))?;
+        self.evidence.iter().try_for_each(|evidence| evidence.write(directory))?;
         let mut trusted =
             request.gate.recorded().iter().filter(|(name, _)| request.gate.verdict(name).is_trusted());
         self.summary.is_complete = trusted.all(|(name, image)| {
             inventory.get(name).is_some_and(|held| held.tags_of(*image).iter().any(|tag| tag == "latest"))
         });
-        advisories::write(folder, &self.site.repository, day, &self.scanned)?;
-        self.site.has_vex = folder.path("vex.json").exists();
-        catalogue::write(folder, &self.site, &self.entries)?;
-        registry::top(folder, self.index)?;
-        folder.sync()?;
+        advisories::write(directory, &self.site.repository, day, &self.scanned)?;
+        self.site.has_vex = directory.path("vex.json").exists();
+        catalogue::write(directory, &self.site, &self.entries)?;
+        registry::top(directory, self.index)?;
+        directory.sync()?;
         Ok(self.summary)
     }
 
@@ -184,7 +184,7 @@ impl Run<'_> {
         };
         let votes: &[Vec<u8>] = if keeps { &verdict.votes } else { &[] };
         for path in &holdings.paths {
-            if registry::votes(self.folder, path, image, votes)? && !keeps && self.site.root.is_some() {
+            if registry::votes(self.directory, path, image, votes)? && !keeps && self.site.root.is_some() {
                 self.request.report.note(&format!("{path}@{image} loses its votes: {}", verdict.summary()));
             }
         }
@@ -206,7 +206,7 @@ impl Run<'_> {
         for (tag, images) in &holdings.tags {
             // A tag with a damaged image stays as it is.
             if let Some(images) = images.values().map(|image| whole.get(image)).collect::<Option<Vec<_>>>() {
-                self.index.extend(registry::tag(self.folder, name, &holdings.paths, tag, &images)?);
+                self.index.extend(registry::tag(self.directory, name, &holdings.paths, tag, &images)?);
             }
         }
         let versions = std::mem::take(&mut self.versions);
@@ -216,7 +216,7 @@ impl Run<'_> {
         holdings
             .paths
             .iter()
-            .try_for_each(|path| registry::tag_list(self.folder, path, holdings.tags.keys().cloned()))
+            .try_for_each(|path| registry::tag_list(self.directory, path, holdings.tags.keys().cloned()))
     }
 
     /// Writes all that names an image, each kind after what it names is on the disk.
@@ -227,29 +227,30 @@ impl Run<'_> {
         stored: &Stored,
         new: Option<&Outgoing<'_>>,
     ) -> Result<(), Error> {
-        let (folder, image) = (self.folder, stored.image.manifest);
+        let (directory, image) = (self.directory, stored.image.manifest);
         let is_latest = holdings.latest() == Some(image);
-        holdings.paths.iter().try_for_each(|path| registry::attach(folder, path, stored))?;
-        folder.sync()?;
+        holdings.paths.iter().try_for_each(|path| registry::attach(directory, path, stored))?;
+        directory.sync()?;
         let metadata = self.metadata(name, stored, new, is_latest)?;
         let verdict = self.request.gate.verdict_anywhere(name, image);
         let document = metadata.json(name, stored, &verdict);
-        folder.put(&metadata::path(name, &image), document.as_bytes())?;
+        directory.put(&metadata::path(name, &image), document.as_bytes())?;
         self.votes(name, holdings, &image)?;
         for path in &holdings.paths {
-            registry::manifest(folder, path, &image.to_string(), &stored.manifest)?;
+            registry::manifest(directory, path, &image.to_string(), &stored.manifest)?;
             // Provenance that cannot be written again stays as it is.
-            if metadata.definition.is_some() || folder.json(&format!("v2/{path}/referrers/{image}")).is_none()
+            if metadata.definition.is_some()
+                || directory.json(&format!("v2/{path}/referrers/{image}")).is_none()
             {
                 referrer::publish(
-                    folder,
+                    directory,
                     path,
                     (&image, stored.manifest.len()),
                     &metadata.referrers(name, &image),
                 )?;
             }
         }
-        folder.sync()?;
+        directory.sync()?;
 
         self.versions.push(Version {
             image,
@@ -260,8 +261,8 @@ impl Run<'_> {
             verdict: verdict.clone(),
         });
         if is_latest {
-            folder.put(&format!("{name}/image.json"), document.as_bytes())?;
-            self.entries.push(metadata.entry(folder, name, stored, verdict));
+            directory.put(&format!("{name}/image.json"), document.as_bytes())?;
+            self.entries.push(metadata.entry(directory, name, stored, verdict));
         }
         self.scanned.push(Scanned { name: name.clone(), image, components: metadata.components() });
         self.summary.images += 1;
@@ -279,7 +280,7 @@ impl Run<'_> {
             .map(|snapshot| snapshot.created)
     }
 
-    /// What the folder knows of an image, brought up to date from its layers and the tree.
+    /// What the directory knows of an image, brought up to date from its layers and the tree.
     fn metadata(
         &self,
         name: &Name,
@@ -288,14 +289,14 @@ impl Run<'_> {
         is_latest: bool,
     ) -> Result<Metadata, Error> {
         let (request, image) = (self.request, stored.image.manifest);
-        let kept = Metadata::read(self.folder, name, &image);
+        let kept = Metadata::read(self.directory, name, &image);
         let read_layers = kept.is_none() || new.is_some() || request.check_all;
         let mut metadata = kept.unwrap_or_default();
         if read_layers {
-            let contents = contents::read(self.folder, &stored.image)?;
+            let contents = contents::read(self.directory, &stored.image)?;
             metadata.set_contents(&contents);
             if is_latest {
-                catalogue::files(self.folder, &self.site, name, &contents.files)?;
+                catalogue::files(self.directory, &self.site, name, &contents.files)?;
             }
         }
         // The tree's definition may have been edited since this image was built.
@@ -305,7 +306,8 @@ impl Run<'_> {
             let opaque = request.opaque.get(name).cloned().unwrap_or_default();
             let package = &request.tree.packages[name];
             metadata.describe(package, subject.definition, opaque);
-            self.folder.put(&metadata::recipe_path(name, &image), redact(&package.recipe.text).as_bytes())?;
+            self.directory
+                .put(&metadata::recipe_path(name, &image), redact(&package.recipe.text).as_bytes())?;
         }
         if let Some(new) = new
             && metadata.engine.is_empty()

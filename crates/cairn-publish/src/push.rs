@@ -28,7 +28,8 @@ impl Repository {
         let (record, image) = (&outgoing.record, outgoing.permit.image());
         let (from, to) = (format!("{}:latest", record.name), format!("{repository}:{tag}"));
         let tmp = store.tmp_dir().map_err(doing("make a directory"))?;
-        layout::folder(store, &[(from.clone(), image)], tmp.path()).map_err(doing(format!("push {to}")))?;
+        layout::directory(store, &[(from.clone(), image)], tmp.path())
+            .map_err(doing(format!("push {to}")))?;
         // By digest first. Some registries deny every question about a repository until it exists.
         self.take(&[], tmp.path(), &from, &format!("{repository}@{image}"))?;
         let (os, architecture) = record.platform.split_once('/').unwrap_or(("linux", &record.platform));

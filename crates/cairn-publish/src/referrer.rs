@@ -5,7 +5,7 @@ use cairn_core::image::MANIFEST_TYPE;
 use cairn_core::index::Descriptor;
 use cairn_core::json::Value;
 
-use crate::folder::{Error, Folder, blob_path};
+use crate::directory::{Directory, Error, blob_path};
 use crate::registry;
 
 /// The config of an artifact that has none.
@@ -23,15 +23,15 @@ pub struct Referrer {
 
 /// Puts the documents beside the image `subject`, and the list that names them.
 pub(crate) fn publish(
-    folder: &Folder,
+    directory: &Directory,
     repository: &str,
     subject: (&Digest, usize),
     referrers: &[Referrer],
 ) -> Result<(), Error> {
     let put = |bytes: &[u8]| {
         let digest = Digest::of(bytes);
-        folder.put(&blob_path(&digest), bytes)?;
-        folder.link(&blob_path(&digest), &format!("v2/{repository}/blobs/{digest}")).map(|()| digest)
+        directory.put(&blob_path(&digest), bytes)?;
+        directory.link(&blob_path(&digest), &format!("v2/{repository}/blobs/{digest}")).map(|()| digest)
     };
     let mut list = Vec::new();
     for Referrer { media_type, title, content } in referrers {
@@ -49,12 +49,12 @@ pub(crate) fn publish(
         ])
         .compact();
         let digest = put(manifest.as_bytes())?;
-        folder.sync()?;
-        registry::manifest(folder, repository, &digest.to_string(), manifest.as_bytes())?;
+        directory.sync()?;
+        registry::manifest(directory, repository, &digest.to_string(), manifest.as_bytes())?;
         // Clients ask for the referrers of each referrer, and take a 404 for a missing API.
-        registry::index(folder, &format!("v2/{repository}/referrers/{digest}"), Vec::new())?;
+        registry::index(directory, &format!("v2/{repository}/referrers/{digest}"), Vec::new())?;
         list.push(Descriptor::of(MANIFEST_TYPE, manifest.as_bytes()).with("artifactType", *media_type));
     }
-    folder.sync()?;
-    registry::index(folder, &format!("v2/{repository}/referrers/{}", subject.0), list)
+    directory.sync()?;
+    registry::index(directory, &format!("v2/{repository}/referrers/{}", subject.0), list)
 }

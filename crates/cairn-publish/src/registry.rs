@@ -11,29 +11,29 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 use crate::blobs::Stored;
-use crate::folder::{Error, Folder, blob_path};
+use crate::directory::{Directory, Error, blob_path};
 use crate::platforms;
 
 /// Makes the blobs of an image those of a repository, with their compressed copies.
-pub fn attach(folder: &Folder, path: &str, stored: &Stored) -> Result<(), Error> {
+pub fn attach(directory: &Directory, path: &str, stored: &Stored) -> Result<(), Error> {
     for digest in stored.blobs() {
         for ending in ["", ".gz"] {
-            folder.link(&(blob_path(&digest) + ending), &format!("v2/{path}/blobs/{digest}{ending}"))?;
+            directory.link(&(blob_path(&digest) + ending), &format!("v2/{path}/blobs/{digest}{ending}"))?;
         }
     }
     Ok(())
 }
 
 /// A web server can tell the media type by the ending. An object store needs the name that clients ask for.
-pub fn manifest(folder: &Folder, path: &str, reference: &str, bytes: &[u8]) -> Result<(), Error> {
+pub fn manifest(directory: &Directory, path: &str, reference: &str, bytes: &[u8]) -> Result<(), Error> {
     let file = format!("v2/{path}/manifests/{reference}");
-    folder.put(&format!("{file}.manifest"), bytes)?;
-    folder.link(&format!("{file}.manifest"), &file)
+    directory.put(&format!("{file}.manifest"), bytes)?;
+    directory.link(&format!("{file}.manifest"), &file)
 }
 
 /// Points a tag at an image, or at an index of one for each platform. Returns the entries for `index.json`.
 pub fn tag(
-    folder: &Folder,
+    directory: &Directory,
     name: &Name,
     paths: &BTreeSet<String>,
     tag: &str,
@@ -41,11 +41,11 @@ pub fn tag(
 ) -> Result<Vec<Descriptor>, Error> {
     let reference = format!("{name}:{tag}");
     let link = |path, target: Digest| {
-        folder.symlink(&format!("../manifests/{target}"), &format!("v2/{path}/links/{tag}"))
+        directory.symlink(&format!("../manifests/{target}"), &format!("v2/{path}/links/{tag}"))
     };
     if let [stored] = images {
         for path in paths {
-            manifest(folder, path, tag, &stored.manifest)?;
+            manifest(directory, path, tag, &stored.manifest)?;
             link(path, stored.image.manifest)?;
         }
         return Ok(vec![index_entry(REFERENCE, &reference, stored)]);
@@ -54,14 +54,14 @@ pub fn tag(
         |stored: &&Stored| Descriptor::of(MANIFEST_TYPE, &stored.manifest).with("platform", platform(stored));
     let index = platforms::index(images.iter().map(entry).collect()).compact().into_bytes();
     let digest = Digest::of(&index);
-    folder.put(&blob_path(&digest), &index)?;
+    directory.put(&blob_path(&digest), &index)?;
     for path in paths {
-        folder.put(&format!("v2/{path}/manifests/{digest}"), &index)?;
-        folder.sync()?;
-        folder.put(&format!("v2/{path}/manifests/{tag}"), &index)?;
+        directory.put(&format!("v2/{path}/manifests/{digest}"), &index)?;
+        directory.sync()?;
+        directory.put(&format!("v2/{path}/manifests/{tag}"), &index)?;
         link(path, digest)?;
         // Only an image has that ending.
-        folder.remove(&format!("v2/{path}/manifests/{tag}.manifest"))?;
+        directory.remove(&format!("v2/{path}/manifests/{tag}.manifest"))?;
     }
     let whole = Descriptor::of(INDEX_TYPE, &index).with_annotations(&[(REFERENCE, &reference)]);
     Ok(images
@@ -71,15 +71,15 @@ pub fn tag(
         .collect())
 }
 
-pub fn tag_list(folder: &Folder, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
-    folder
+pub fn tag_list(directory: &Directory, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
+    directory
         .put_json(&format!("v2/{path}/tags/list"), &json!({"name": path, "tags": Vec::from_iter(tags)}))
         .map(drop)
 }
 
 /// Replaces the votes for an image; gives whether that changed anything.
-pub fn votes(folder: &Folder, path: &str, image: &Digest, votes: &[Vec<u8>]) -> Result<bool, Error> {
-    folder.put_json(&format!("extensions/v2/{path}/signatures/{image}"), &signatures(image, votes))
+pub fn votes(directory: &Directory, path: &str, image: &Digest, votes: &[Vec<u8>]) -> Result<bool, Error> {
+    directory.put_json(&format!("extensions/v2/{path}/signatures/{image}"), &signatures(image, votes))
 }
 
 /// The answer to "who signed this?": each vote is a binary OpenPGP message.
@@ -103,14 +103,14 @@ fn index_entry(annotation: &str, reference: &str, stored: &Stored) -> Descriptor
 }
 
 /// Writes an OCI index.
-pub fn index(folder: &Folder, file: &str, manifests: Vec<Descriptor>) -> Result<(), Error> {
-    folder.put(file, Index { manifests }.into_json().compact().as_bytes()).map(drop)
+pub fn index(directory: &Directory, file: &str, manifests: Vec<Descriptor>) -> Result<(), Error> {
+    directory.put(file, Index { manifests }.into_json().compact().as_bytes()).map(drop)
 }
 
-/// The files that make the folder a layout and a registry.
-pub fn top(folder: &Folder, entries: Vec<Descriptor>) -> Result<(), Error> {
-    folder.put("oci-layout", br#"{"imageLayoutVersion":"1.0.0"}"#)?;
-    folder.put("v2/index.json", b"{}")?;
-    index(folder, "v2/no-referrers.json", Vec::new())?;
-    index(folder, "index.json", entries)
+/// The files that make the directory a layout and a registry.
+pub fn top(directory: &Directory, entries: Vec<Descriptor>) -> Result<(), Error> {
+    directory.put("oci-layout", br#"{"imageLayoutVersion":"1.0.0"}"#)?;
+    directory.put("v2/index.json", b"{}")?;
+    index(directory, "v2/no-referrers.json", Vec::new())?;
+    index(directory, "index.json", entries)
 }

@@ -3,7 +3,7 @@
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::tree::Name;
-use cairn_publish::Folder;
+use cairn_publish::Directory;
 use cairn_publish::catalogue::{self, Entry, Site, Source};
 use cairn_publish::contents::File;
 use std::collections::BTreeSet;
@@ -40,9 +40,9 @@ fn entry(text: &str, needs: &[&str]) -> Entry {
     }
 }
 
-/// Every page below `folder`.
-fn pages(folder: &Path) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("an entry").path());
+/// Every page below `directory`.
+fn pages(directory: &Path) -> Vec<PathBuf> {
+    let entries = fs::read_dir(directory).expect("a directory").map(|entry| entry.expect("an entry").path());
     entries.flat_map(|path| if path.is_dir() { pages(&path) } else { vec![path] }).collect()
 }
 
@@ -53,15 +53,15 @@ fn quoted<'a>(text: &'a str, before: &'a str) -> impl Iterator<Item = &'a str> {
 
 #[test]
 fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
-    let dir = tempfile::tempdir().expect("a temporary folder");
-    let folder = Folder::open(dir.path()).expect("a folder");
+    let dir = tempfile::tempdir().expect("a temporary directory");
+    let directory = Directory::open(dir.path()).expect("a directory");
     let entries = [entry("core/zlib", &["bootstrap/stage3"]), entry("pallet/python", &["core/zlib"])];
     for entry in &entries {
         let file = File { path: "usr/bin/<i>a".to_owned(), size: 10, mode: 0o755, link: None };
-        catalogue::files(&folder, &Site::default(), &entry.name, &[file]).expect("written");
+        catalogue::files(&directory, &Site::default(), &entry.name, &[file]).expect("written");
     }
-    folder.put(&format!("sources/{}", Digest::of(b"a").hex()), b"a").expect("written");
-    catalogue::write(&folder, &Site::default(), &entries).expect("written");
+    directory.put(&format!("sources/{}", Digest::of(b"a").hex()), b"a").expect("written");
+    catalogue::write(&directory, &Site::default(), &entries).expect("written");
     let mut seen = BTreeSet::new();
     for page in pages(dir.path()).into_iter().filter(|path| path.extension().is_some_and(|e| e == "html")) {
         let text = fs::read_to_string(&page).expect("a page");
@@ -75,7 +75,7 @@ fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
             !link.starts_with("data:") && !link.starts_with('#') && *link != "https://example.org/"
         }) {
             assert!(!link.contains("://") && !link.starts_with('/'), "{}: {link}", page.display());
-            let mut target = page.parent().expect("a folder").join(link);
+            let mut target = page.parent().expect("a directory").join(link);
             if target.is_dir() {
                 target.push("index.html");
             }
@@ -88,8 +88,8 @@ fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
 
 #[test]
 fn nothing_is_written_again_when_nothing_changed() {
-    let dir = tempfile::tempdir().expect("a temporary folder");
-    let folder = Folder::open(dir.path()).expect("a folder");
+    let dir = tempfile::tempdir().expect("a temporary directory");
+    let directory = Directory::open(dir.path()).expect("a directory");
     let entries = [entry("core/zlib", &[])];
     let times = || {
         let mut all: Vec<_> =
@@ -97,18 +97,18 @@ fn nothing_is_written_again_when_nothing_changed() {
         all.sort();
         all
     };
-    catalogue::write(&folder, &Site::default(), &entries).expect("written");
+    catalogue::write(&directory, &Site::default(), &entries).expect("written");
     let before = times();
-    catalogue::write(&folder, &Site::default(), &entries).expect("written again");
+    catalogue::write(&directory, &Site::default(), &entries).expect("written again");
     assert_eq!(before, times());
 }
 
 #[test]
 fn the_front_page_knows_common_names_and_admits_the_starting_compiler() {
-    let dir = tempfile::tempdir().expect("a temporary folder");
+    let dir = tempfile::tempdir().expect("a temporary directory");
     let rust = Entry { opaque: vec!["bootstrap/rust-debian: rustc".to_owned()], ..entry("pallet/rust", &[]) };
     let entries = [entry("pallet/go", &[]), entry("pallet/node", &[]), rust];
-    catalogue::write(&Folder::open(dir.path()).expect("a folder"), &Site::default(), &entries)
+    catalogue::write(&Directory::open(dir.path()).expect("a directory"), &Site::default(), &entries)
         .expect("written");
     let page = fs::read_to_string(dir.path().join("index.html")).expect("a page");
     let found = |word: &str| quoted(&page, "data-find=\"").position(|words| words.contains(word));

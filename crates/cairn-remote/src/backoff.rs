@@ -10,19 +10,19 @@ const FIRST: Duration = Duration::from_millis(200);
 const MOST: Duration = Duration::from_secs(15);
 
 /// Counts since the last success.
-pub struct Patience {
+pub struct Backoff {
     since: Option<Instant>,
     pause: Duration,
 }
 
-impl Patience {
-    pub fn new() -> Patience {
-        Patience { since: None, pause: FIRST }
+impl Backoff {
+    pub fn new() -> Backoff {
+        Backoff { since: None, pause: FIRST }
     }
 
     /// Something went well.
     pub fn renew(&mut self) {
-        *self = Patience::new();
+        *self = Backoff::new();
     }
 
     /// Waits before the next try, or gives the failure back if it is final.
@@ -63,12 +63,12 @@ fn clock() -> u32 {
 /// Calls until it works or there is no hope.
 macro_rules! patiently {
     ($call:expr) => {{
-        let mut patience = $crate::backoff::Patience::new();
+        let mut backoff = $crate::backoff::Backoff::new();
         loop {
             match $call.await {
                 Ok(answer) => break Ok(answer.into_inner()),
                 Err(status) => {
-                    if let Err(status) = patience.bear(status).await {
+                    if let Err(status) = backoff.bear(status).await {
                         break Err(status);
                     }
                 }

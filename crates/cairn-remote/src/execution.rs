@@ -1,6 +1,6 @@
 //! One job from its inputs to its outputs, whatever fails on the way.
 
-use crate::backoff::{Patience, is_transient};
+use crate::backoff::{Backoff, is_transient};
 use crate::connection::Connection;
 use crate::inputs;
 use crate::job::Job;
@@ -115,8 +115,7 @@ pub async fn run(
         match fetch(connection, job, &result).await {
             // A command that fails says why, unless somebody ends it or its machine.
             Ok(text) if result.exit_code != 0 && text.trim().is_empty() => {
-                let what =
-                    format!("the command was killed, with exit status {}", result.exit_code);
+                let what = format!("the command was killed, with exit status {}", result.exit_code);
                 last = Failure { what, damaged: false };
                 again = true;
             }
@@ -162,7 +161,7 @@ async fn execute(
     again: bool,
     named: &(dyn Fn(&str) + Sync),
 ) -> Result<Finished, Status> {
-    let (mut client, mut patience) = (connection.execution(), Patience::new());
+    let (mut client, mut backoff) = (connection.execution(), Backoff::new());
     loop {
         let stream = match &name {
             Some(name) => client.wait_execution(api::WaitExecutionRequest { name: name.clone() }).await,
@@ -183,7 +182,7 @@ async fn execute(
                 let opened = Instant::now();
                 let ended = follow(stream.into_inner(), &mut name, named).await;
                 if opened.elapsed() > HEALTHY {
-                    patience.renew();
+                    backoff.renew();
                 }
                 ended
             }
@@ -192,16 +191,16 @@ async fn execute(
         match ended {
             Ok(Some(response)) => return Ok(response),
             // The stream ended early: ask for the rest.
-            Ok(None) => patience.bear(Status::unavailable("the server closed the response early")).await?,
+            Ok(None) => backoff.bear(Status::unavailable("the server closed the response early")).await?,
             // It forgot that execution: begin anew.
             Err(status)
                 if name.is_some() && matches!(status.code(), Code::NotFound | Code::InvalidArgument) =>
             {
                 name = None;
-                patience.bear(Status::unavailable(status.message())).await?;
+                backoff.bear(Status::unavailable(status.message())).await?;
             }
             Err(status) if lacks_input(&status) => return Err(status),
-            Err(status) => patience.bear(status).await?,
+            Err(status) => backoff.bear(status).await?,
         }
     }
 }
@@ -250,8 +249,8 @@ async fn fetch(connection: &Connection, job: &Job, result: &api::ActionResult) -
         storage::download(connection, digest, &path).await?;
         text = String::from_utf8_lossy(&tokio::fs::read(&path).await.unwrap_or_default()).into_owned();
     }
-    for folder in &result.output_directories {
-        let Some(digest) = &folder.tree_digest else { continue };
+    for dir in &result.output_directories {
+        let Some(digest) = &dir.tree_digest else { continue };
         let tree: api::Tree = storage::message(connection, digest).await?;
         let children: Vec<(String, &api::Directory)> =
             tree.children.iter().map(|child| (Blob::of(child.encode_to_vec()).digest.hash, child)).collect();
@@ -276,15 +275,15 @@ async fn fetch(connection: &Connection, job: &Job, result: &api::ActionResult) -
 }
 
 /// A name that leads nowhere else.
-fn below(folder: &Path, name: &str) -> Result<PathBuf, Status> {
+fn below(dir: &Path, name: &str) -> Result<PathBuf, Status> {
     let mut parts = Path::new(name).components();
     match (parts.next(), parts.next()) {
-        (Some(Component::Normal(part)), None) => Ok(folder.join(part)),
+        (Some(Component::Normal(part)), None) => Ok(dir.join(part)),
         _ => Err(Status::data_loss(format!("the server names a file {name:?}"))),
     }
 }
 
-async fn make(folder: &Path) -> Result<(), Status> {
-    let made = tokio::fs::create_dir_all(folder).await;
-    made.map_err(|e| Status::failed_precondition(format!("cannot make {}: {e}", folder.display())))
+async fn make(dir: &Path) -> Result<(), Status> {
+    let made = tokio::fs::create_dir_all(dir).await;
+    made.map_err(|e| Status::failed_precondition(format!("cannot make {}: {e}", dir.display())))
 }

@@ -1,4 +1,4 @@
-//! The files of a job as the tree of folders that the API wants.
+//! The files of a job as the tree of directories that the API wants.
 
 use crate::job::Input;
 use crate::storage::{Blob, Content};
@@ -7,31 +7,31 @@ use prost::Message;
 use std::collections::BTreeMap;
 
 #[derive(Default)]
-struct Folder<'a> {
+struct Directory<'a> {
     files: BTreeMap<&'a str, &'a Input>,
-    folders: BTreeMap<&'a str, Folder<'a>>,
+    directories: BTreeMap<&'a str, Directory<'a>>,
 }
 
-/// The root's digest, and every folder and file as something to upload.
+/// The root's digest, and every directory and file as something to upload.
 pub fn root(inputs: &[Input]) -> (api::Digest, Vec<Blob>) {
-    let mut root = Folder::default();
+    let mut root = Directory::default();
     for input in inputs {
-        let mut folder = &mut root;
+        let mut node = &mut root;
         let (above, name) = input.path.rsplit_once('/').unwrap_or(("", &input.path));
         for part in above.split('/').filter(|part| !part.is_empty()) {
-            folder = folder.folders.entry(part).or_default();
+            node = node.directories.entry(part).or_default();
         }
-        folder.files.insert(name, input);
+        node.files.insert(name, input);
     }
     let mut blobs = Vec::new();
     let digest = encode(&root, &mut blobs);
     (digest, blobs)
 }
 
-/// Both lists of a folder must be sorted, which the maps see to.
-fn encode(folder: &Folder<'_>, blobs: &mut Vec<Blob>) -> api::Digest {
+/// Both lists of a directory must be sorted, which the maps see to.
+fn encode(node: &Directory<'_>, blobs: &mut Vec<Blob>) -> api::Digest {
     let mut directory = api::Directory::default();
-    for (name, input) in &folder.files {
+    for (name, input) in &node.files {
         let digest = api::Digest { hash: input.hash.hex(), size_bytes: input.size };
         blobs.push(Blob { digest: digest.clone(), content: Content::File(input.file.clone()) });
         directory.files.push(api::FileNode {
@@ -41,7 +41,7 @@ fn encode(folder: &Folder<'_>, blobs: &mut Vec<Blob>) -> api::Digest {
             node_properties: None,
         });
     }
-    for (name, inner) in &folder.folders {
+    for (name, inner) in &node.directories {
         let digest = Some(encode(inner, blobs));
         directory.directories.push(api::DirectoryNode { name: (*name).to_owned(), digest });
     }
@@ -73,7 +73,7 @@ mod tests {
         let two = [input("e", "3"), input("a/d", "2"), input("a/b/c", "1")];
         let (digest, blobs) = root(&one);
         assert_eq!(digest, root(&two).0);
-        assert_eq!(blobs.len(), 6, "three files, three folders");
+        assert_eq!(blobs.len(), 6, "three files, three directories");
         assert_ne!(digest, root(&one[1..]).0);
     }
 }

@@ -12,7 +12,7 @@ pub struct Job {
     /// Begins with a path in the inputs.
     pub command: Vec<String>,
     pub inputs: Vec<Input>,
-    /// A folder that the command makes, and where it goes here.
+    /// A directory that the command makes, and where it goes here.
     pub output: String,
     pub to: PathBuf,
     /// After so many seconds the server ends the command; 0 leaves that to the server.

@@ -1,6 +1,6 @@
 //! The server's storage. What comes out of it is hashed: servers hand out damaged files without a word.
 
-use crate::backoff::{Patience, patiently};
+use crate::backoff::{Backoff, patiently};
 use crate::connection::Connection;
 use bazel_remote_apis::build::bazel::remote::execution::v2 as api;
 use bazel_remote_apis::google::bytestream::{ReadRequest, WriteRequest};
@@ -116,7 +116,7 @@ async fn send(
 /// A long file, in pieces, from its beginning if the way breaks.
 async fn write(connection: &Connection, blob: &Blob) -> Result<(), Status> {
     static COUNT: AtomicU64 = AtomicU64::new(1);
-    let mut patience = Patience::new();
+    let mut backoff = Backoff::new();
     loop {
         let api::Digest { hash, size_bytes } = &blob.digest;
         // A UUID, whose only use is to be another one each time.
@@ -133,7 +133,7 @@ async fn write(connection: &Connection, blob: &Blob) -> Result<(), Status> {
         sent?;
         match answer {
             Ok(_) => return Ok(()),
-            Err(status) => patience.bear(status).await?,
+            Err(status) => backoff.bear(status).await?,
         }
     }
 }
@@ -168,7 +168,7 @@ async fn pieces(
 pub async fn download(connection: &Connection, digest: &api::Digest, path: &Path) -> Result<(), Lost> {
     let failed =
         |e: std::io::Error| Status::failed_precondition(format!("cannot write {}: {e}", path.display()));
-    let mut patience = Patience::new();
+    let mut backoff = Backoff::new();
     loop {
         let mut file = File::create(path).await.map_err(failed)?;
         let mut hasher = Hasher::new();
@@ -180,7 +180,7 @@ pub async fn download(connection: &Connection, digest: &api::Digest, path: &Path
         {
             Ok(()) => {}
             Err(status) => {
-                patience.bear(status).await?;
+                backoff.bear(status).await?;
                 continue;
             }
         }
@@ -196,7 +196,7 @@ pub async fn download(connection: &Connection, digest: &api::Digest, path: &Path
 
 /// A message of the API that the server stores.
 pub async fn message<M: Message + Default>(connection: &Connection, digest: &api::Digest) -> Result<M, Lost> {
-    let mut patience = Patience::new();
+    let mut backoff = Backoff::new();
     loop {
         let mut bytes = Vec::new();
         match read(connection, digest, async |piece: &[u8]| {
@@ -209,7 +209,7 @@ pub async fn message<M: Message + Default>(connection: &Connection, digest: &api
                 return M::decode(&bytes[..]).map_err(|e| Status::data_loss(e.to_string()).into());
             }
             Ok(()) => return Err(Lost::Damaged(digest.hash.clone())),
-            Err(status) => patience.bear(status).await?,
+            Err(status) => backoff.bear(status).await?,
         }
     }
 }

@@ -28,7 +28,7 @@ pub enum Error {
     /// A disk that cannot hold what builds make.
     #[error("{path}: {problem}", path = .path.display())]
     Disk {
-        /// A folder on it.
+        /// A directory on it.
         path: PathBuf,
         /// What it lacks.
         problem: &'static str,
@@ -37,7 +37,7 @@ pub enum Error {
     /// let a sandbox own.
     #[error("{path} belongs to the group {name}, and this process runs as group {ours}", path = .path.display())]
     Group {
-        /// A folder of the store.
+        /// A directory of the store.
         path: PathBuf,
         /// Whose it is, by name if it has one.
         name: String,

@@ -19,7 +19,7 @@ use crate::command::{self, Handover, Word};
 use crate::parent::end_with_parent;
 use crate::plan::Plan;
 use crate::processes;
-use crate::report::Report;
+use crate::report::Message;
 use crate::root;
 use crate::seccomp_notify::Answers;
 use crate::step::{At, Failure, Step};
@@ -37,7 +37,7 @@ const TRIAL_WITHOUT_CEILING: (i64, u32) = (50, 1);
 pub fn main(plan: &mut Plan) -> ! {
     if let Err(failure) = live(plan) {
         let errno = failure.errno.raw_os_error();
-        Report::Failed { step: failure.step as u32, index: failure.index, errno }.send(&plan.report);
+        Message::Failed { step: failure.step as u32, index: failure.index, errno }.send(&plan.report);
     }
     sys::exit(0)
 }
@@ -209,7 +209,7 @@ impl Watch<'_> {
                 break;
             }
             if now >= trials.next && trials.note(now, self.is_full(trial_stack)) {
-                Report::ProcessLimit.send(&self.plan.report);
+                Message::ProcessLimit.send(&self.plan.report);
                 break;
             }
             let wait = deadline.min(trials.next) - now;
@@ -230,7 +230,7 @@ impl Watch<'_> {
                 Listener::Open(fd) if heard => {
                     if let Err(errno) = answers.serve(fd.as_fd()) {
                         let (step, errno) = (Step::Trace as u32, errno.raw_os_error());
-                        return Report::Failed { step, index: 0, errno }.send(&self.plan.report);
+                        return Message::Failed { step, index: 0, errno }.send(&self.plan.report);
                     }
                 }
                 _ => {}
@@ -241,9 +241,9 @@ impl Watch<'_> {
         let mut unread = word.into_iter().chain(std::iter::from_fn(|| self.hear()));
         match (unread.find(|heard| matches!(heard, Heard::Failure(_))), ended) {
             (Some(Heard::Failure(Word { step, errno })), _) => {
-                Report::Failed { step, index: 0, errno }.send(&self.plan.report);
+                Message::Failed { step, index: 0, errno }.send(&self.plan.report);
             }
-            (_, Some(status)) => Report::Ended { status }.send(&self.plan.report),
+            (_, Some(status)) => Message::Ended { status }.send(&self.plan.report),
             (_, None) => {}
         }
     }
@@ -301,12 +301,12 @@ impl Watch<'_> {
 
     fn report_left(&self, trial_stack: &mut [u8]) {
         if self.is_full(trial_stack) {
-            Report::ProcessLimit.send(&self.plan.report);
+            Message::ProcessLimit.send(&self.plan.report);
             return;
         }
         let mut names: Text<400> = Text::new();
         processes::names(self.proc.as_fd(), &mut names);
-        Report::Left { names: names.as_bytes() }.send(&self.plan.report);
+        Message::Left { names: names.as_bytes() }.send(&self.plan.report);
     }
 }
 

@@ -21,7 +21,7 @@ use rustix::io::Errno;
 
 use crate::notes::{Note, Notes};
 use crate::plan::{MountPlan, Plan, What};
-use crate::report::Report;
+use crate::report::Message;
 use crate::seccomp_rules::SPECIAL;
 use crate::text::Text;
 
@@ -410,7 +410,7 @@ impl<'a> Owners<'a> {
             let Ok((path, _)) = path else { return };
             // A pipe or a socket has no place in the image.
             if let Some(path) = path.strip_prefix(b"/").filter(|_| stat.st_nlink > 0) {
-                Report::Owner { uid: note.uid, gid: note.gid, path }.send(&self.plan.report);
+                Message::Owner { uid: note.uid, gid: note.gid, path }.send(&self.plan.report);
             }
         });
     }

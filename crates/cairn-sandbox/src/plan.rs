@@ -114,8 +114,8 @@ pub struct MountPlan {
 pub enum What {
     /// The directory itself, or the file of that name in it; `work`, beside that of the root
     /// filesystem, is for overlayfs.
-    Folder {
-        folder: CString,
+    Directory {
+        dir: CString,
         work: CString,
         path: CString,
     },
@@ -340,11 +340,11 @@ fn depth_in_layer<'a>(target: &[&str], earlier: impl Iterator<Item = &'a str>) -
 fn what(mount: &Mount, index: usize) -> Result<What, Error> {
     Ok(match mount {
         Mount::Bind { source, read_only, .. } => {
-            let (folder, name) = folder_of(source);
-            let (folder, path) = (host_path("mounts", folder)?, c_string("mounts", name.as_bytes())?);
+            let (dir, name) = directory_of(source);
+            let (dir, path) = (host_path("mounts", dir)?, c_string("mounts", name.as_bytes())?);
             match read_only {
-                true => What::Tree { lower: vec![folder], path },
-                false => What::Folder { folder, work: c_string("work", overlay_of(index).as_bytes())?, path },
+                true => What::Tree { lower: vec![dir], path },
+                false => What::Directory { dir, work: c_string("work", overlay_of(index).as_bytes())?, path },
             }
         }
         Mount::Tree { lower, path, .. } => {
@@ -361,10 +361,10 @@ fn what(mount: &Mount, index: usize) -> Result<What, Error> {
 }
 
 /// A directory, and what is meant in it: `.` or the name of a file.
-fn folder_of(source: &Path) -> (&Path, &OsStr) {
-    let is_folder = std::fs::symlink_metadata(source).is_ok_and(|found| found.is_dir());
+fn directory_of(source: &Path) -> (&Path, &OsStr) {
+    let is_directory = std::fs::symlink_metadata(source).is_ok_and(|found| found.is_dir());
     match (source.parent(), source.file_name()) {
-        (Some(parent), Some(name)) if !is_folder => (parent, name),
+        (Some(parent), Some(name)) if !is_directory => (parent, name),
         _ => (source, OsStr::new(".")),
     }
 }

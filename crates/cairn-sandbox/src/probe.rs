@@ -139,7 +139,7 @@ fn try_program(dir: &Path, program: &[u8]) -> Result<Outcome, Error> {
 }
 
 fn try_with(dir: &Path, program: &[u8], emulator: Option<&[u8]>) -> Result<Outcome, Error> {
-    let place = Place::new(dir)?;
+    let place = ProbeRoot::new(dir)?;
     for (name, bytes) in [("root/run", program), ("root/qemu", emulator.unwrap_or_default())] {
         let path = place.0.join(name);
         fs::write(&path, bytes)
@@ -156,13 +156,13 @@ fn try_with(dir: &Path, program: &[u8], emulator: Option<&[u8]>) -> Result<Outco
 }
 
 /// A root filesystem for a moment.
-pub(crate) struct Place(pub PathBuf);
+pub(crate) struct ProbeRoot(pub PathBuf);
 
-impl Place {
-    pub fn new(dir: &Path) -> Result<Place, Error> {
+impl ProbeRoot {
+    pub fn new(dir: &Path) -> Result<ProbeRoot, Error> {
         let path = dir.join(format!("probe-{}", std::process::id()));
         let _ = fs::remove_dir_all(&path);
-        let place = Place(path);
+        let place = ProbeRoot(path);
         for part in ["", "root", "upper", "work"] {
             let path = place.0.join(part);
             DirBuilder::new().mode(0o755).create(&path).map_err(|source| Error::Host { path, source })?;
@@ -171,7 +171,7 @@ impl Place {
     }
 }
 
-impl Drop for Place {
+impl Drop for ProbeRoot {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(&self.0);
     }

@@ -16,7 +16,7 @@ const HEAD: usize = 13;
 
 /// A message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Report<'a> {
+pub enum Message<'a> {
     /// The isolation could not be made, or the command not be executed.
     Failed { step: u32, index: u32, errno: i32 },
     /// Rootless: the command gave the symbolic link (or special file) at this path away.
@@ -33,16 +33,16 @@ pub enum Report<'a> {
     Ended { status: i32 },
 }
 
-impl<'a> Report<'a> {
+impl<'a> Message<'a> {
     fn parts(&self) -> (u8, [u32; 3], &'a [u8]) {
         match *self {
-            Report::Failed { step, index, errno } => (1, [step, index, errno as u32], &[]),
-            Report::Owner { uid, gid, path } => (2, [uid, gid, 0], path),
-            Report::Refused { rule } => (3, [rule, 0, 0], &[]),
-            Report::Address { bytes } => (4, [0; 3], bytes),
-            Report::Left { names } => (5, [0; 3], names),
-            Report::ProcessLimit => (6, [0; 3], &[]),
-            Report::Ended { status } => (7, [status as u32, 0, 0], &[]),
+            Message::Failed { step, index, errno } => (1, [step, index, errno as u32], &[]),
+            Message::Owner { uid, gid, path } => (2, [uid, gid, 0], path),
+            Message::Refused { rule } => (3, [rule, 0, 0], &[]),
+            Message::Address { bytes } => (4, [0; 3], bytes),
+            Message::Left { names } => (5, [0; 3], names),
+            Message::ProcessLimit => (6, [0; 3], &[]),
+            Message::Ended { status } => (7, [status as u32, 0, 0], &[]),
         }
     }
 
@@ -59,40 +59,40 @@ impl<'a> Report<'a> {
         let _ = rustix::net::send(socket, &message[..HEAD + length], SendFlags::NOSIGNAL);
     }
 
-    fn parse(message: &'a [u8]) -> Option<Report<'a>> {
+    fn parse(message: &'a [u8]) -> Option<Message<'a>> {
         let (head, text) = message.split_at_checked(HEAD)?;
         let number = |at: usize| head.get(at..at + 4)?.try_into().ok().map(u32::from_ne_bytes);
         let (a, b, c) = (number(1)?, number(5)?, number(9)?);
         Some(match head[0] {
-            1 => Report::Failed { step: a, index: b, errno: c as i32 },
-            2 => Report::Owner { uid: a, gid: b, path: text },
-            3 => Report::Refused { rule: a },
-            4 => Report::Address { bytes: text },
-            5 => Report::Left { names: text },
-            6 => Report::ProcessLimit,
-            7 => Report::Ended { status: a as i32 },
+            1 => Message::Failed { step: a, index: b, errno: c as i32 },
+            2 => Message::Owner { uid: a, gid: b, path: text },
+            3 => Message::Refused { rule: a },
+            4 => Message::Address { bytes: text },
+            5 => Message::Left { names: text },
+            6 => Message::ProcessLimit,
+            7 => Message::Ended { status: a as i32 },
             _ => return None,
         })
     }
 }
 
 /// The caller's end.
-pub struct Reports {
+pub struct Messages {
     buffer: Vec<u8>,
 }
 
-impl Reports {
-    pub fn new() -> Reports {
-        Reports { buffer: vec![0; HEAD + TEXT] }
+impl Messages {
+    pub fn new() -> Messages {
+        Messages { buffer: vec![0; HEAD + TEXT] }
     }
 
     /// The next message; `None` when init is gone.
-    pub fn next(&mut self, socket: BorrowedFd<'_>) -> Result<Option<Report<'_>>, Errno> {
+    pub fn next(&mut self, socket: BorrowedFd<'_>) -> Result<Option<Message<'_>>, Errno> {
         let (_, length) = rustix::net::recv(socket, &mut self.buffer[..], RecvFlags::empty())?;
         if length == 0 {
             return Ok(None);
         }
-        Report::parse(&self.buffer[..length]).map(Some).ok_or(Errno::PROTO)
+        Message::parse(&self.buffer[..length]).map(Some).ok_or(Errno::PROTO)
     }
 }
 
@@ -107,19 +107,19 @@ mod tests {
             socketpair(AddressFamily::UNIX, SocketType::SEQPACKET, SocketFlags::CLOEXEC, None)
                 .expect("a socket pair can always be had");
         let sent = [
-            Report::Failed { step: 3, index: 400, errno: 22 },
-            Report::Owner { uid: 1000, gid: u32::MAX, path: b"usr/bin/sh" },
-            Report::Refused { rule: 7 },
-            Report::Address { bytes: &[2, 0, 0, 53] },
-            Report::Left { names: b"sleep\0" },
-            Report::ProcessLimit,
-            Report::Ended { status: -1 },
+            Message::Failed { step: 3, index: 400, errno: 22 },
+            Message::Owner { uid: 1000, gid: u32::MAX, path: b"usr/bin/sh" },
+            Message::Refused { rule: 7 },
+            Message::Address { bytes: &[2, 0, 0, 53] },
+            Message::Left { names: b"sleep\0" },
+            Message::ProcessLimit,
+            Message::Ended { status: -1 },
         ];
         for report in sent {
             report.send(&theirs);
         }
         drop(theirs);
-        let mut reports = Reports::new();
+        let mut reports = Messages::new();
         for report in sent {
             assert_eq!(reports.next(ours.as_fd()), Ok(Some(report)));
         }

@@ -81,7 +81,7 @@ const HIDDEN_FILES: [&CStr; 29] = [
     c"vmcore",
     c"zoneinfo",
 ];
-const HIDDEN_FOLDERS: [&CStr; 7] = [c"acpi", c"asound", c"bus", c"driver", c"fs", c"irq", c"scsi"];
+const HIDDEN_DIRECTORIES: [&CStr; 7] = [c"acpi", c"asound", c"bus", c"driver", c"fs", c"irq", c"scsi"];
 
 /// Build it and make it `/`. Returns `/proc`, still writable by way of this descriptor, the first
 /// program, and the directory that takes what the command changes.
@@ -129,15 +129,15 @@ fn make(
     let mut work: Text<16> = Text::new();
     work.push(b"work").push_number(index as u32);
     match what {
-        What::Folder { folder, work, path } => {
-            let [upper, work] = [named(CWD, folder)?, named(places, work)?];
+        What::Directory { dir, work, path } => {
+            let [upper, work] = [named(CWD, dir)?, named(places, work)?];
             part_of_layers(stage, &[], path, Some([&upper, &work]))
         }
         What::Tree { lower, path } => part_of_layers(stage, lower, path, None),
         What::File { data, mode } => {
-            let folder = new_folder(stage, name.as_c_str(), 0o755)?;
-            let file = memory_file(&folder, c"file", data, *mode)?;
-            let view = match rootless.then(|| veiled(stage, &folder, stage, work.as_c_str())) {
+            let dir = new_directory(stage, name.as_c_str(), 0o755)?;
+            let file = memory_file(&dir, c"file", data, *mode)?;
+            let view = match rootless.then(|| veiled(stage, &dir, stage, work.as_c_str())) {
                 Some(Ok(veiled)) => {
                     // A part can be taken only of what is attached.
                     attach(&veiled, &openat(stage, c"tree", directory(), Mode::empty())?)?;
@@ -153,8 +153,8 @@ fn make(
             if !rootless {
                 return Ok(memory);
             }
-            attach(&memory, &new_folder(stage, name.as_c_str(), 0o755)?)?;
-            let upper = new_folder(&memory, c"all", 0o1777)?;
+            attach(&memory, &new_directory(stage, name.as_c_str(), 0o755)?)?;
+            let upper = new_directory(&memory, c"all", 0o1777)?;
             veiled(stage, &upper, &memory, c"work").or(Ok(memory))
         }
     }
@@ -164,11 +164,11 @@ fn make(
 /// writes the person's number into `/proc/mounts`, which must not reach an image. `beside` is on the
 /// same tmpfs. Fails before Linux 6.8.
 pub fn veiled(stage: &OwnedFd, upper: &OwnedFd, beside: &OwnedFd, work: &CStr) -> Result<OwnedFd, Errno> {
-    let work = named(new_folder(beside, work, 0o755)?, c".")?;
+    let work = named(new_directory(beside, work, 0o755)?, c".")?;
     overlay(stage, &[], c"empty", Some([&named(upper, c".")?, &work])).map_err(|failure| failure.errno)
 }
 
-fn new_folder(above: &OwnedFd, name: &CStr, mode: u32) -> Result<OwnedFd, Errno> {
+fn new_directory(above: &OwnedFd, name: &CStr, mode: u32) -> Result<OwnedFd, Errno> {
     mkdirat(above, name, Mode::from_raw_mode(mode))?;
     openat(above, name, directory(), Mode::empty())
 }
@@ -370,9 +370,9 @@ fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, Fail
         unlinkat(dev, c".proc", AtFlags::empty()).at(Step::Proc)?;
     }
     let files = HIDDEN_FILES.iter().map(|name| (dev, c"null", name));
-    let folders = HIDDEN_FOLDERS.iter().map(|name| (dev, c".empty", name));
+    let directories = HIDDEN_DIRECTORIES.iter().map(|name| (dev, c".empty", name));
     mkdirat(dev, c".empty", Mode::from_raw_mode(0o555)).at(Step::Proc)?;
-    for (from, nothing, name) in files.chain(folders) {
+    for (from, nothing, name) in files.chain(directories) {
         match cover(from, nothing, &proc, name) {
             // Not every kernel has every one.
             Err(Errno::NOENT) => {}

@@ -20,7 +20,7 @@ use crate::init;
 use crate::outcome::{Outcome, Refusal, Status};
 use crate::plan::Plan;
 use crate::remedy::{FIRST_STEP, is_limit};
-use crate::report::{Report, Reports};
+use crate::report::{Message, Messages};
 use crate::request::Request;
 use crate::root::devices;
 use crate::seccomp_rules::{self, Question, Then};
@@ -142,7 +142,7 @@ fn listen(
     log: &mut Option<Log<'_>>,
 ) -> Result<Heard, Error> {
     let mut heard = Heard::default();
-    let mut reports = Reports::new();
+    let mut reports = Messages::new();
     let deadline = request.limits.seconds.map(|seconds| Instant::now() + Duration::from_secs(seconds));
     loop {
         if !wait(socket, deadline, log).map_err(|errno| isolation("read from the sandbox", errno))? {
@@ -215,32 +215,32 @@ impl<'a> Log<'a> {
 }
 
 impl Heard {
-    fn take(&mut self, report: Report<'_>, request: &Request) {
+    fn take(&mut self, report: Message<'_>, request: &Request) {
         match report {
-            Report::Failed { step, index, errno } => {
+            Message::Failed { step, index, errno } => {
                 let error = io::Error::from_raw_os_error(errno);
                 self.failed = Some((Step::from_number(step), index as usize, error));
             }
-            Report::Owner { uid, gid, path } => {
+            Message::Owner { uid, gid, path } => {
                 self.owners.insert(path.to_vec(), (uid, gid));
             }
-            Report::Refused { rule } => {
+            Message::Refused { rule } => {
                 self.tried = seccomp_rules::at_index(rule).map(|rule| match rule.then {
                     Then::Ask(Question::Device) => Refusal::DeviceNode,
                     _ => Refusal::SystemCall(rule.name),
                 });
             }
-            Report::Address { .. } if request.network => {}
-            Report::Address { bytes } => self.tried = Some(Refusal::Network(address(bytes))),
-            Report::Left { names } => {
+            Message::Address { .. } if request.network => {}
+            Message::Address { bytes } => self.tried = Some(Refusal::Network(address(bytes))),
+            Message::Left { names } => {
                 let names = names.split(|&byte| byte == 0).filter(|name| !name.is_empty());
                 let names = names.map(|name| String::from_utf8_lossy(name).into_owned()).collect();
                 self.fatal = Some(Refusal::LeftProcesses(names));
             }
-            Report::ProcessLimit => {
+            Message::ProcessLimit => {
                 self.fatal = Some(Refusal::ProcessLimit(request.limits.processes));
             }
-            Report::Ended { status } => self.status = status_of(status),
+            Message::Ended { status } => self.status = status_of(status),
         }
     }
 
@@ -386,7 +386,7 @@ mod tests {
         let bomb = [0xb8, 57, 0, 0, 0, 0x0f, 0x05, 0xeb, 0xf7];
         let dir = std::env::temp_dir().join(format!("bomb-{}", std::process::id()));
         std::fs::create_dir(&dir).expect("the name is ours");
-        let place = crate::probe::Place::new(&dir).expect("temporary directories can be made");
+        let place = crate::probe::ProbeRoot::new(&dir).expect("temporary directories can be made");
         let program = place.0.join("root/bomb");
         std::fs::write(&program, crate::program::program(&bomb, true)).expect("it is ours");
         let mode = std::os::unix::fs::PermissionsExt::from_mode(0o755);

@@ -14,7 +14,7 @@ use rustix::process::Gid;
 use crate::directory::{Form, Listing};
 use crate::owners::{self, Change, File, NOT_GIVEN, Owners, Seen};
 use crate::plan::Plan;
-use crate::report::Report;
+use crate::report::Message;
 use crate::seccomp_rules::{self, Clock, I386, Named, Need, Question, Rule, SPECIAL, Then};
 use crate::stat::{self, Layout};
 use crate::sys::{self, Answer};
@@ -88,8 +88,10 @@ impl<'a> Answers<'a> {
         self.owners.finish();
         match &self.noted {
             Noted::Nothing => {}
-            Noted::Call(rule) => Report::Refused { rule: seccomp_rules::index(rule) }.send(&self.plan.report),
-            Noted::Address(bytes) => Report::Address { bytes }.send(&self.plan.report),
+            Noted::Call(rule) => {
+                Message::Refused { rule: seccomp_rules::index(rule) }.send(&self.plan.report)
+            }
+            Noted::Address(bytes) => Message::Address { bytes }.send(&self.plan.report),
         }
     }
 

@@ -28,7 +28,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
 use cairn_core::report::Report;
 use cairn_core::tree::Name;
-use cairn_trust::folder::Trust;
+use cairn_trust::directory::Trust;
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::Judge;
 use cairn_trust::people::{Key, KeyKind, Person, Role};

@@ -7,10 +7,10 @@ use crate::signer::Signer;
 use cairn_core::atomic::write_whole;
 use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::envelope::Keyring;
-use cairn_trust::folder::{
-    self, Evidence, FolderError, Found, KnownRoot, TrustFiles, root_file, root_folder,
+use cairn_trust::directory::{
+    self, DirectoryError, Evidence, Found, KnownRoot, TrustFiles, root_directory, root_file,
 };
+use cairn_trust::envelope::Keyring;
 use cairn_trust::people::{Key, People, Person, Role};
 use cairn_trust::policy::Policy;
 use cairn_trust::roots::{self, Signers};
@@ -45,10 +45,10 @@ impl Proposal {
     }
 
     fn new(evidence: Evidence, files: TrustFiles, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
-        let unusable = |e: FolderError| {
+        let unusable = |e: DirectoryError| {
             let failure = doing("use trust/")(&e);
             match e {
-                FolderError::NoText { .. } => failure.hint("save it as UTF-8 without a byte order mark"),
+                DirectoryError::NoText { .. } => failure.hint("save it as UTF-8 without a byte order mark"),
                 _ => failure,
             }
         };
@@ -57,8 +57,8 @@ impl Proposal {
         let keyring = files.keyring(&people, &policy).map_err(unusable)?;
         let mut proposal =
             Proposal { evidence, files, people, policy, keyring, accepted: None, newest: None, known, now };
-        for version in folder::root_versions(&proposal.evidence).map_err(unusable)? {
-            let (root, digest) = folder::read_root(&proposal.evidence, version).map_err(unusable)?;
+        for version in directory::root_versions(&proposal.evidence).map_err(unusable)? {
+            let (root, digest) = directory::read_root(&proposal.evidence, version).map_err(unusable)?;
             let is_accepted = match (&proposal.accepted, known) {
                 (None, Some(known)) => known == KnownRoot { version, digest },
                 (before, _) => roots::accept(before.as_ref(), &root, &proposal.signers(&root)).is_ok(),
@@ -141,7 +141,7 @@ impl Proposal {
 
     /// Writes a document from [`Proposal::draft`].
     pub fn propose(&self, root: &Root) -> Result<()> {
-        let directory = root_folder(root.version);
+        let directory = root_directory(root.version);
         for name in self.evidence.signature_names(&directory).map_err(doing("read trust/root"))? {
             fs::remove_file(self.evidence.path(&directory).join(name))
                 .map_err(doing("replace the unfinished root"))?;
@@ -195,13 +195,13 @@ impl Proposal {
                 (old, new) => old.into_iter().chain(new).collect(),
             },
         };
-        let (folder, statement) = (root_folder(root.version), Statement::Root(root.clone()));
+        let (signatures, statement) = (root_directory(root.version), Statement::Root(root.clone()));
         signers.iter().try_for_each(|signer| {
             signature_file::write(
                 signer,
                 (&self.keyring, algorithms),
                 &self.evidence,
-                &folder,
+                &signatures,
                 &signer.file_name("root"),
                 &statement,
             )
@@ -217,11 +217,12 @@ impl Proposal {
     }
 
     fn signatures(&self, root: &Root) -> Option<Found> {
-        Found::read(&self.evidence, &root_folder(root.version), &self.keyring, &self.policy.algorithms).ok()
+        Found::read(&self.evidence, &root_directory(root.version), &self.keyring, &self.policy.algorithms)
+            .ok()
     }
 
     fn signers(&self, root: &Root) -> Signers {
-        folder::root_signers(&self.signatures(root).unwrap_or_default(), root, &self.keyring)
+        directory::root_signers(&self.signatures(root).unwrap_or_default(), root, &self.keyring)
     }
 
     /// A file that nobody needs would have to be in every clone, unchanged.

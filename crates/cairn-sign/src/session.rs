@@ -12,7 +12,7 @@ use cairn_core::platform::Platform;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
-use cairn_trust::folder::{self, Found, Trust};
+use cairn_trust::directory::{self, Found, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Opinion, Statement};
@@ -96,11 +96,11 @@ impl Session<'_> {
             .cause(format!("trust/keys/{}/person.toml lists the roles", person.id)))
     }
 
-    /// Signs a statement into the definition's folder.
+    /// Signs a statement into the definition's directory.
     pub fn write(&mut self, subject: &Subject, kind: &str, statement: &Statement) -> Result<()> {
-        let folder = folder::signature_folder(&subject.name, &subject.definition);
+        let directory = directory::signature_directory(&subject.name, &subject.definition);
         match self.place(subject, kind, statement)? {
-            Some(name) => self.write_in(&folder, &name, statement)?,
+            Some(name) => self.write_in(&directory, &name, statement)?,
             None => {
                 self.output.note(&format!("{}: this objection stands already", subject.name));
                 self.written += 1;

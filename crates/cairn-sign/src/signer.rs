@@ -6,8 +6,8 @@
 
 use crate::{gpg, program};
 use cairn_core::failure::{Failure, Result};
+use cairn_trust::directory::Trust;
 use cairn_trust::envelope::SSH_NAMESPACE;
-use cairn_trust::folder::Trust;
 use cairn_trust::gate::Gate;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::policy::Algorithms;

@@ -8,7 +8,7 @@
 //! checked N times, on as many threads as there are processors, and nothing is remembered
 //! in between.
 
-use cairn_trust::folder::{Evidence, Trust};
+use cairn_trust::directory::{Evidence, Trust};
 use std::error::Error;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};

@@ -9,7 +9,7 @@
 
 use cairn_core::digest::Digest;
 use cairn_core::text::visible_line;
-use cairn_trust::folder::{Evidence, KnownRoot};
+use cairn_trust::directory::{Evidence, KnownRoot};
 use cairn_trust::judge::Judge;
 use cairn_trust::quorum::Question;
 use cairn_trust::roots::Seen;

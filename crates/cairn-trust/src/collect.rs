@@ -1,8 +1,8 @@
 //! Putting the evidence of a tree into a [`Bundle`].
 
 use crate::bundle::{self, Bundle, DROPPED};
+use crate::directory::{self, DirectoryError, Trust};
 use crate::envelope::MAX_FILE;
-use crate::folder::{self, FolderError, Trust};
 use crate::gate::Gate;
 use crate::history::listed;
 use crate::inputs;
@@ -36,17 +36,17 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
     Ok(bundle)
 }
 
-fn files(trust: &Trust) -> std::result::Result<Bundle, FolderError> {
+fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
     let evidence = &trust.evidence;
     let mut bundle = Bundle::default();
     bundle.files.extend(trust.files.0.iter().map(|(path, bytes)| (format!("trust/{path}"), bytes.clone())));
     let mut paths = evidence.signature_paths()?;
     for version in
-        folder::root_versions(evidence)?.into_iter().filter(|version| *version <= trust.root.version)
+        directory::root_versions(evidence)?.into_iter().filter(|version| *version <= trust.root.version)
     {
-        let directory = folder::root_folder(version);
+        let directory = directory::root_directory(version);
         paths.extend(evidence.signature_names(&directory)?.iter().map(|name| format!("{directory}/{name}")));
-        paths.push(folder::root_file(version));
+        paths.push(directory::root_file(version));
     }
     for path in paths {
         let bytes = evidence.read(&path, MAX_FILE)?;

@@ -1,6 +1,6 @@
 //! What expires when, and when it is time to renew it.
 
-use crate::folder::Trust;
+use crate::directory::Trust;
 use crate::gate::Gate;
 use crate::policy::Policy;
 use crate::statement::Snapshot;

@@ -5,7 +5,7 @@
 //! trusted, but what they object to or withdraw counts at once. Of two complete snapshots with one number
 //! neither is used, unless this client has seen one of them before.
 
-use crate::folder::{FolderError, Trust};
+use crate::directory::{DirectoryError, Trust};
 use crate::people::Role;
 use crate::quorum::Signed;
 use crate::roots::{self, Seen, Unaccepted};
@@ -24,7 +24,7 @@ pub enum Stale {
     #[error("snapshot {number}: {source}")]
     Unaccepted { number: i64, source: Unaccepted },
     #[error("the snapshots cannot be read: {0}")]
-    Unreadable(#[from] FolderError),
+    Unreadable(#[from] DirectoryError),
 }
 
 /// A snapshot that at least one maintainer has signed.

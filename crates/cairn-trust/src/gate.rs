@@ -10,7 +10,7 @@ mod published;
 
 pub use permit::{Accept, Permit};
 
-use crate::folder::{Evidence, FolderError};
+use crate::directory::{DirectoryError, Evidence};
 use crate::judge::Judge;
 use crate::pins::Pin;
 use crate::quorum::Question;
@@ -76,7 +76,7 @@ impl Gate {
             Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
                 Err(Failure::from(&error))
             }
-            Err(FolderError::NoRoot) => {
+            Err(DirectoryError::NoRoot) => {
                 return Err(Failure::new(
                     Kind::Untrusted,
                     "trust/ has no root document, but one was seen here before",
@@ -259,10 +259,10 @@ impl Gate {
 }
 
 /// There is no root document, or the first one is still being signed and nothing else has been.
-fn has_no_signers(root: &Path, error: &FolderError) -> bool {
+fn has_no_signers(root: &Path, error: &DirectoryError) -> bool {
     match error {
-        FolderError::NoRoot => true,
-        FolderError::Root { version: 1, source: Unaccepted::TooFew { .. } } => {
+        DirectoryError::NoRoot => true,
+        DirectoryError::Root { version: 1, source: Unaccepted::TooFew { .. } } => {
             !root.join("signatures").exists() && !root.join("snapshots").exists()
         }
         _ => false,

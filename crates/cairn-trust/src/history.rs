@@ -1,6 +1,6 @@
 //! Every snapshot that enough maintainers signed: what was released, and what was taken back.
 
-use crate::folder::{Evidence, Trust};
+use crate::directory::{Evidence, Trust};
 use crate::freshness::{self, Stale};
 use crate::inputs;
 use crate::roots::Seen;

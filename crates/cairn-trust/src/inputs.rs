@@ -3,7 +3,7 @@
 //! It tells what an image was built from when the tree no longer has that definition. It needs no
 //! signature, because its name is its hash.
 
-use crate::folder::Evidence;
+use crate::directory::Evidence;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::BTreeMap;

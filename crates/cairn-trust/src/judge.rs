@@ -1,7 +1,7 @@
 //! One image on its own: its signatures ([`crate::quorum`]) and the newest snapshot
 //! ([`crate::freshness`]). [`crate::gate`] adds the images below it.
 
-use crate::folder::{Evidence, FolderError, Found, KnownRoot, Trust};
+use crate::directory::{DirectoryError, Evidence, Found, KnownRoot, Trust};
 use crate::freshness::{self, Candidate, Stale};
 use crate::history::{self, History};
 use crate::people::KeyKind;
@@ -38,7 +38,7 @@ impl Judge {
         root: Option<KnownRoot>,
         seen: Option<Seen>,
         now: i64,
-    ) -> Result<Judge, FolderError> {
+    ) -> Result<Judge, DirectoryError> {
         let trust = Trust::load(evidence, root, now)?;
         let (fresh, recent) = match freshness::recent(&trust, now) {
             Ok(recent) => (freshness::in_force(&trust, &recent, seen, now), recent),

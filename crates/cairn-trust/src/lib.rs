@@ -18,9 +18,9 @@
 pub mod authority;
 pub mod bundle;
 pub mod collect;
+pub mod directory;
 pub mod envelope;
 pub mod expiry;
-pub mod folder;
 pub mod freshness;
 pub mod gate;
 pub mod history;

@@ -3,7 +3,7 @@
 //! A definition is every file beside the Containerfile, with its run bit. An editor's file, or
 //! a stick that knows no run bits, makes another one of it, and then nobody's vote counts.
 
-use crate::folder::Trust;
+use crate::directory::Trust;
 use crate::inputs;
 use crate::subject::Subject;
 use cairn_core::graph::{definition_digest, definition_list};
@@ -48,10 +48,10 @@ pub fn why(trust: &Trust, package: &Package, subject: &Subject) -> Option<String
             }
         }
     }
-    let folder = format!("packages/{}", subject.name);
+    let directory = format!("packages/{}", subject.name);
     Some(format!(
-        "nobody signed this definition, but others of {}: every file in {folder} and its run bit count \
-         (git status --ignored {folder})",
+        "nobody signed this definition, but others of {}: every file in {directory} and its run bit count \
+         (git status --ignored {directory})",
         subject.name
     ))
 }

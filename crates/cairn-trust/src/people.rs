@@ -7,14 +7,14 @@
 //!
 //! [[key]]
 //! kind = "openpgp"                       # or "ssh"
-//! file = "yubikey.asc"                   # in the same folder
+//! file = "yubikey.asc"                   # in the same directory
 //! fingerprint = "0123…"                  # 40 hex digits; ssh: "SHA256:…"
 //! not-before = "2026-01-01"
 //! not-after = "2028-01-01"
 //! # revoked = "2026-07-01"               # nothing it ever signed counts any more
 //! ```
 //!
-//! PERSON, the folder's name, is the identity that is counted: lower-case letters,
+//! PERSON, the directory's name, is the identity that is counted: lower-case letters,
 //! digits and `-`. A machine has the role `machine` and no other.
 
 use cairn_core::date::Date;
@@ -82,7 +82,7 @@ impl TryFrom<String> for KeyKind {
 pub struct Key {
     /// What it is.
     pub kind: KeyKind,
-    /// The file with its public half, in the person's folder.
+    /// The file with its public half, in the person's directory.
     pub file: String,
     /// OpenPGP: lower-case hex of the primary key. SSH: `SHA256:…` as ssh-keygen prints it.
     pub fingerprint: String,
@@ -117,7 +117,7 @@ impl Key {
 /// A person, or a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Person {
-    /// The folder's name.
+    /// The directory's name.
     pub id: String,
     /// For people to read.
     pub name: String,
@@ -170,7 +170,7 @@ struct File {
 }
 
 impl Person {
-    /// Reads one `person.toml`; `id` is the folder's name.
+    /// Reads one `person.toml`; `id` is the directory's name.
     pub fn parse(id: &str, text: &str) -> Result<Person, PeopleError> {
         let file: File = crate::toml::read(text)
             .map_err(|problem| PeopleError::Syntax { person: id.to_owned(), problem })?;
@@ -285,12 +285,12 @@ impl People {
         Some((person, person.keys.get(*index)?))
     }
 
-    /// By folder name.
+    /// By directory name.
     pub fn get(&self, id: &str) -> Option<&Person> {
         self.people.get(id)
     }
 
-    /// Sorted by folder name.
+    /// Sorted by directory name.
     pub fn iter(&self) -> impl Iterator<Item = &Person> {
         self.people.values()
     }

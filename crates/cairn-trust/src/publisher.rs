@@ -10,7 +10,7 @@
 
 use crate::bundle::Bundle;
 use crate::collect;
-use crate::folder::{self, Evidence, FolderError, KnownRoot};
+use crate::directory::{self, DirectoryError, Evidence, KnownRoot};
 use crate::gate::Gate;
 use crate::judge::Judge;
 use crate::trust_state::{StateFile, TrustState};
@@ -96,8 +96,8 @@ impl Publisher {
         now: i64,
     ) -> Result<Judge> {
         let evidence = Evidence::Bundle(bundle.clone());
-        let refused = |error: FolderError| match error {
-            FolderError::RootReplaced(_) => self.refusal(error).hint(format!(
+        let refused = |error: DirectoryError| match error {
+            DirectoryError::RootReplaced(_) => self.refusal(error).hint(format!(
                 "only if the team confirms that it has started over: rm -r {}",
                 self.directory.display()
             )),
@@ -113,9 +113,9 @@ impl Publisher {
     }
 
     fn find_root(&self, evidence: &Evidence, digest: Digest) -> Result<KnownRoot> {
-        let versions = folder::root_versions(evidence).map_err(|error| self.refusal(error))?;
+        let versions = directory::root_versions(evidence).map_err(|error| self.refusal(error))?;
         let matches =
-            |version: &i64| folder::read_root(evidence, *version).is_ok_and(|(_, found)| found == digest);
+            |version: &i64| directory::read_root(evidence, *version).is_ok_and(|(_, found)| found == digest);
         let missing = || self.refusal(format!("it has no root with the fingerprint {digest}"));
         Ok(KnownRoot { version: versions.into_iter().find(matches).ok_or_else(missing)?, digest })
     }

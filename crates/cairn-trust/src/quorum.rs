@@ -102,7 +102,7 @@ pub struct Rules<'a> {
 /// One person's vote.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Vote {
-    /// The person's folder name.
+    /// The person's directory name.
     pub person: String,
     /// Their organisation.
     pub organisation: String,

@@ -27,7 +27,7 @@ pub use read::{StatementError, parse};
 
 /// The longest statement in bytes.
 pub const MAX_BYTES: usize = 64 * 1024;
-/// The most objections that one settlement names: as many as a folder has signatures.
+/// The most objections that one settlement names: as many as a directory has signatures.
 pub const MAX_SETTLED: usize = 256;
 /// The longest snapshot, root or set in bytes.
 pub const MAX_SNAPSHOT_BYTES: usize = 4 * 1024 * 1024;

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! ~/.local/state/cairn/trust.json    or below $XDG_STATE_HOME
-//! $CAIRN_HOME/trust.json             where the user chose a folder for all that is cairn's
+//! $CAIRN_HOME/trust.json             where the user chose a directory for all that is cairn's
 //! ```
 //!
 //! That file belongs to the first package tree that is accepted under it, and records which. Every other tree,
@@ -12,7 +12,7 @@
 //! protects against a rollback must outlive it. Former versions kept it there; what they
 //! left is moved.
 
-use crate::folder::{Evidence, KnownRoot, Trust};
+use crate::directory::{Evidence, KnownRoot, Trust};
 use crate::judge::Judge;
 use crate::roots::Seen;
 use cairn_core::atomic::write_whole;
@@ -92,10 +92,11 @@ impl StateFile {
     /// Keeps what was accepted now, unless another cairn has accepted something newer
     /// meanwhile.
     pub fn keep(&self, accepted: TrustState) -> Result<()> {
-        let folder = self.file.parent().unwrap_or(Path::new("."));
-        fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
-        let lock = File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
-        flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
+        let directory = self.file.parent().unwrap_or(Path::new("."));
+        fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
+        let lock = File::open(directory).map_err(doing(format!("open {}", directory.display())))?;
+        flock(&lock, FlockOperation::LockExclusive)
+            .map_err(doing(format!("lock {}", directory.display())))?;
         if self.owner().is_some_and(|owner| Some(owner) != self.tree) {
             return Err(Failure::failed(format!("another tree has just taken {}", self.file.display()))
                 .hint("run the command again"));

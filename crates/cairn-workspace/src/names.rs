@@ -169,12 +169,12 @@ pub fn unknown(tree: &Tree, text: &str) -> Failure {
     }
 }
 
-/// The package in a folder, given as a path to it or to its Containerfile.
+/// The package in a directory, given as a path to it or to its Containerfile.
 fn from_path(text: &str) -> Option<Name> {
     let below = |path: &Path| -> Option<Name> {
-        let folder = if path.ends_with(RECIPE) { path.parent()? } else { path };
-        let group = folder.parent()?;
-        let name = format!("{}/{}", group.file_name()?.to_str()?, folder.file_name()?.to_str()?);
+        let directory = if path.ends_with(RECIPE) { path.parent()? } else { path };
+        let group = directory.parent()?;
+        let name = format!("{}/{}", group.file_name()?.to_str()?, directory.file_name()?.to_str()?);
         if group.parent()?.ends_with("packages") { name.parse().ok() } else { None }
     };
     let looks_like_one = text.starts_with(['.', '/']) || text.ends_with('/') || text.contains("packages/");
@@ -198,14 +198,15 @@ mod tests {
     use std::fs;
 
     fn tree(names: &[&str]) -> Tree {
-        let folder = std::env::temp_dir().join(format!("cairn-names-{}-{}", std::process::id(), names.len()));
+        let directory =
+            std::env::temp_dir().join(format!("cairn-names-{}-{}", std::process::id(), names.len()));
         for name in names {
-            let package = folder.join("packages").join(name);
-            fs::create_dir_all(&package).expect("the temporary folder is writable");
+            let package = directory.join("packages").join(name);
+            fs::create_dir_all(&package).expect("the temporary directory is writable");
             fs::write(package.join(RECIPE), "FROM scratch AS package\n").expect("the same");
         }
-        let tree = Tree::load(&folder.join("packages"));
-        fs::remove_dir_all(&folder).expect("just written");
+        let tree = Tree::load(&directory.join("packages"));
+        fs::remove_dir_all(&directory).expect("just written");
         tree.expect("the definitions are right")
     }
 

@@ -2,7 +2,7 @@
 
 use crate::trust::SiteOptions;
 use crate::{Application, Workspace, once};
-use cairn_app::catalogue::{Catalogue, Search};
+use cairn_app::catalogue::{Catalogue, CatalogueSearch};
 use cairn_app::output::write_directory;
 use cairn_app::publishers::{Download, Publishers};
 use cairn_app::settings::Settings;
@@ -106,8 +106,14 @@ impl Workspace {
         is_used: &dyn Fn(&str) -> bool,
     ) -> Result<Vec<Catalogue>> {
         let at_hand = &|| Some(Catalogue::of_tree(self.gate().ok()?));
-        Search { from, settings, root: site.fingerprint()?, is_explicit: !site.from.is_empty(), at_hand }
-            .all(is_used)
+        CatalogueSearch {
+            from,
+            settings,
+            root: site.fingerprint()?,
+            is_explicit: !site.from.is_empty(),
+            at_hand,
+        }
+        .all(is_used)
     }
 
     /// Writes the dependencies of each lock file below `dir`. Returns each one's name and directory.

@@ -1,4 +1,4 @@
-//! Where things are: the project's folder and the store.
+//! Where things are: the project's directory and the store.
 
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::Store;

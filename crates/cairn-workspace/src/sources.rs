@@ -38,10 +38,11 @@ impl Workspace {
     /// It knows `$CAIRN_SOURCES`, `mirrors.tsv`, and the mirrors of registries.
     pub fn fetcher(&self) -> Result<&Arc<Fetcher>> {
         once(&self.parts.fetcher, || {
-            let folders = std::env::var_os("CAIRN_SOURCES").map(|list| folders(&list)).unwrap_or_default();
+            let directories =
+                std::env::var_os("CAIRN_SOURCES").map(|list| directories(&list)).unwrap_or_default();
             let (mirrors, settings, ui) = (self.mirrors()?, settings::mirrors()?, self.ui.clone());
             let set = |variable: &str| settings.get(variable).cloned();
-            let mut fetcher = Fetcher::new(folders, mirrors, set(DEBIAN_MIRROR));
+            let mut fetcher = Fetcher::new(directories, mirrors, set(DEBIAN_MIRROR));
             fetcher.tree = self.root()?.to_owned();
             fetcher.registries = Registry::ALL
                 .into_iter()
@@ -59,8 +60,8 @@ impl Workspace {
 
     /// The parts that `new`, `update` and lock files work with.
     #[cfg(feature = "whole")]
-    pub fn packager(&self) -> Result<cairn_packaging::Context<'_>> {
-        Ok(cairn_packaging::Context {
+    pub fn packager(&self) -> Result<cairn_packaging::Packager<'_>> {
+        Ok(cairn_packaging::Packager {
             root: self.root()?,
             store: self.store()?,
             tree: self.tree()?,
@@ -121,15 +122,15 @@ impl StoreSources {
         Err(failed.iter().fold(Failure::failed(what), |failure, (_, error)| failure.cause(error)).hint(hint))
     }
 
-    /// Puts a source into `folder` under its hash, and not into the store. The caller holds a lock on `folder`.
+    /// Puts a source into `directory` under its hash, and not into the store. The caller holds a lock on `directory`.
     pub fn publish(
         &self,
         source: &SourceUrl,
         checksum: &Digest,
-        folder: &Path,
+        directory: &Path,
         told: &mut dyn FnMut(u64, Option<u64>),
     ) -> std::result::Result<(), SourceError> {
-        let into = folder.join(checksum.hex());
+        let into = directory.join(checksum.hex());
         let here = |e: io::Error| Self::fail(format!("{}: {e}", into.display()), false);
         if File::open(&into)
             .is_ok_and(|file| digest::copy(file, io::sink()).is_ok_and(|(got, _)| got == *checksum))
@@ -139,7 +140,7 @@ impl StoreSources {
         if self.store.open_source(checksum).is_err() {
             return self.download(source, checksum, &into, told);
         }
-        let part = folder.join(format!("{}.part", checksum.hex()));
+        let part = directory.join(format!("{}.part", checksum.hex()));
         fs::copy(self.store.source_path(checksum), &part).map_err(here)?;
         fs::rename(&part, &into).map_err(here)
     }
@@ -171,20 +172,20 @@ impl StoreSources {
     }
 }
 
-/// The parts between colons; those of `https://HOST:PORT/FOLDER` belong together.
-fn folders(list: &OsStr) -> Vec<PathBuf> {
-    let mut folders: Vec<PathBuf> = Vec::new();
+/// The parts between colons; those of `https://HOST:PORT/DIRECTORY` belong together.
+fn directories(list: &OsStr) -> Vec<PathBuf> {
+    let mut directories: Vec<PathBuf> = Vec::new();
     for part in std::env::split_paths(list).filter(|part| !part.as_os_str().is_empty()) {
-        match folders.last_mut() {
+        match directories.last_mut() {
             Some(last) if continues_url(last, &part) => {
                 let joined = last.as_mut_os_string();
                 joined.push(":");
                 joined.push(part);
             }
-            _ => folders.push(part),
+            _ => directories.push(part),
         }
     }
-    folders
+    directories
 }
 
 fn continues_url(before: &Path, part: &Path) -> bool {
@@ -220,9 +221,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_address_of_a_published_folder_keeps_its_colons() {
+    fn the_address_of_a_published_directory_keeps_its_colons() {
         let list = "/a:https://x.example/b:/c:http://x.example:8080/d:http://y.example:e:8080";
-        let found = folders(OsStr::new(list));
+        let found = directories(OsStr::new(list));
         let want =
             ["/a", "https://x.example/b", "/c", "http://x.example:8080/d", "http://y.example", "e", "8080"];
         assert_eq!(found, want.map(PathBuf::from));

@@ -46,8 +46,8 @@ pub fn exec_whole(output: Output) -> Failure {
 fn checkout() -> Option<PathBuf> {
     let program = std::env::current_exe().unwrap_or_default();
     let compiled = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let mut folders = program.ancestors().chain(compiled.ancestors());
-    folders.find(|folder| folder.join("crates/cairn/Cargo.toml").is_file()).map(Path::to_owned)
+    let mut directories = program.ancestors().chain(compiled.ancestors());
+    directories.find(|directory| directory.join("crates/cairn/Cargo.toml").is_file()).map(Path::to_owned)
 }
 
 /// Lets cargo make the whole program; gives its place.

@@ -14,7 +14,7 @@ use std::path::Path;
 use cairn_build::drivers::normal::Builder;
 use cairn_core::tar::{Kind, Reader};
 use cairn_fetch::fetch::DEFAULT_SOURCE;
-use cairn_packaging::Context;
+use cairn_packaging::Packager;
 use cairn_packaging::lock::cargo::{CargoLock, Crate};
 use cairn_packed::Packing;
 use percent_encoding::percent_decode_str;
@@ -22,7 +22,7 @@ use toml_edit::{DocumentMut, Item, value};
 
 use super::{Attempt, download, git};
 
-pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
+pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
     let lock = CargoLock::parse(text)?;
     let mut sources: BTreeMap<&str, Vec<&Crate>> = BTreeMap::new();
     for package in &lock.crates {
@@ -33,7 +33,7 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
     let mut config = "[net]\noffline = true\n".to_owned();
     for (number, (source, packages)) in sources.into_iter().enumerate() {
         let (directory, original) = if source == DEFAULT_SOURCE {
-            add_crates(context, &packages, layer)?;
+            add_crates(packager, &packages, layer)?;
             ("registry".to_owned(), "[source.crates-io]\n".to_owned())
         } else {
             let unknown = || format!("{} is from another registry, {source}", packages[0].name);
@@ -41,7 +41,7 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
                 source.strip_prefix("git+").and_then(|rest| rest.split_once('#')).ok_or_else(unknown)?;
             let (url, query) = address.split_once('?').unwrap_or((address, ""));
             let directory = format!("git-{number}");
-            add_repository(git::files(context, url, commit)?, &packages, &directory, layer)?;
+            add_repository(git::files(packager, url, commit)?, &packages, &directory, layer)?;
             // Since its version 4, a lock file percent-encodes the names of branches and tags.
             let reference = query.split_once('=').map(|(kind, name)| {
                 format!("{kind:?} = {:?}\n", percent_decode_str(name).decode_utf8_lossy())
@@ -57,13 +57,13 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
     Ok(layer.add_text("config.toml", &config)?)
 }
 
-fn add_crates(context: &Context<'_>, packages: &[&Crate], layer: &mut Builder<'_>) -> Attempt<()> {
+fn add_crates(packager: &Packager<'_>, packages: &[&Crate], layer: &mut Builder<'_>) -> Attempt<()> {
     let locked = |package: &&Crate| {
         package.archive().ok_or(format!("{} has no checksum: run cargo generate-lockfile", package.release()))
     };
     let files: Vec<_> = packages.iter().map(locked).collect::<Result<_, _>>()?;
-    for (release, hash) in packages.iter().map(|package| package.release()).zip(download(context, &files)?) {
-        let mut archive = Reader::foreign(Packing::Gzip.unpack(context.store.open_source(&hash)?));
+    for (release, hash) in packages.iter().map(|package| package.release()).zip(download(packager, &files)?) {
+        let mut archive = Reader::foreign(Packing::Gzip.unpack(packager.store.open_source(&hash)?));
         while let Some(entry) = archive.next_entry()? {
             if entry.path.split(|byte| *byte == b'/').next() != Some(release.as_bytes()) {
                 return Err(format!("the crate {release} has a file outside its directory").into());

@@ -6,7 +6,7 @@ use cairn_build::drivers::normal::{Builder, NormalError};
 use cairn_core::tar::Kind;
 use cairn_core::text::redact;
 use cairn_fetch::git::Git;
-use cairn_packaging::Context;
+use cairn_packaging::Packager;
 
 use super::Attempt;
 
@@ -19,19 +19,19 @@ pub(super) struct File {
     pub data: Vec<u8>,
 }
 
-pub(super) fn files(context: &Context<'_>, url: &str, commit: &str) -> Attempt<Vec<File>> {
-    nested(context, url, commit, 0)
+pub(super) fn files(packager: &Packager<'_>, url: &str, commit: &str) -> Attempt<Vec<File>> {
+    nested(packager, url, commit, 0)
 }
 
-fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attempt<Vec<File>> {
+fn nested(packager: &Packager<'_>, url: &str, commit: &str, depth: usize) -> Attempt<Vec<File>> {
     if commit.len() != 40 || !commit.bytes().all(|byte| byte.is_ascii_hexdigit()) || depth > MAX_DEPTH {
         return Err(format!(
             "{url}: {commit:?} is not a full commit hash, or submodules are nested too deeply"
         )
         .into());
     }
-    context.report.note(&format!("Fetching {}", redact(url)));
-    let directory = context.store.tmp_dir()?;
+    packager.report.note(&format!("Fetching {}", redact(url)));
+    let directory = packager.store.tmp_dir()?;
     let git = Git::Untrusted(directory.path());
     fetch(git, url, commit)?;
     let listing =
@@ -45,7 +45,7 @@ fn nested(context: &Context<'_>, url: &str, commit: &str, depth: usize) -> Attem
             }
             [_, "commit", object, _] => {
                 let Some(inner) = submodule(git, commit, path) else { continue };
-                let found = nested(context, &resolve(url, &inner), object, depth + 1)?;
+                let found = nested(packager, &resolve(url, &inner), object, depth + 1)?;
                 files.extend(
                     found.into_iter().map(|file| File { path: format!("{path}/{}", file.path), ..file }),
                 );

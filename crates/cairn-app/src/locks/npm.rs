@@ -2,13 +2,13 @@
 
 use cairn_build::drivers::normal::Builder;
 use cairn_core::json::Value;
-use cairn_packaging::Context;
+use cairn_packaging::Packager;
 use cairn_packaging::lock::npm::{Module, NpmLock};
 use std::collections::BTreeMap;
 
 use super::{Attempt, add_source, download};
 
-pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
+pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
     let NpmLock { document: mut lock, mut modules } = NpmLock::parse(text)?;
     // To install from version 1, today's npm asks the registry, which a build cannot reach.
     let too_old = "it is in the format of npm 6: run npm install --package-lock-only --lockfile-version 3";
@@ -16,11 +16,11 @@ pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) ->
     modules.retain(is_downloaded);
     let files: Vec<_> = modules.iter().map(Module::archive).collect::<Result<_, _>>()?;
     let hashes: BTreeMap<_, _> =
-        modules.iter().map(|module| &module.path).zip(download(context, &files)?).collect();
+        modules.iter().map(|module| &module.path).zip(download(packager, &files)?).collect();
     for (path, package) in &mut packages {
         let Some(hash) = hashes.get(&*path) else { continue };
         let file = format!("{}.tgz", hash.hex());
-        add_source(context, layer, &file, hash)?;
+        add_source(packager, layer, &file, hash)?;
         set(package, "resolved", format!("file:/npm/{file}").into());
     }
     set(&mut lock, "packages", Value::Object(packages));

@@ -4,28 +4,28 @@ use cairn_build::drivers::normal::Builder;
 use cairn_core::digest::Digest;
 use cairn_core::platform::Platform;
 use cairn_core::text;
-use cairn_packaging::Context;
+use cairn_packaging::Packager;
 use cairn_packaging::lock::python::{self, Distribution, PythonLock};
 use cairn_packaging::lock::{Error, Hash, Locked};
 
 use super::{Attempt, add_source, download};
 
 /// `uv.lock`, `pylock.toml` or `poetry.lock`.
-pub(super) fn add(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
+pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
     let lock = PythonLock::parse(text)?;
     let mut files = Vec::new();
     for package in lock.downloads() {
-        files.extend(usable(context.tree.platform, &package.name, package.files())?);
+        files.extend(usable(packager.tree.platform, &package.name, package.files())?);
     }
     layer.add_text("constraints.txt", &lock.downloads().filter_map(constraint).collect::<String>())?;
     let requirements = lock.requirements().into_iter().map(|wanted| wanted.to_string());
-    finish(context, layer, &files, requirements.chain(["--constraint constraints.txt".to_owned()]).collect())
+    finish(packager, layer, &files, requirements.chain(["--constraint constraints.txt".to_owned()]).collect())
 }
 
 /// A `requirements.txt` with hashes. It has no file names, so the index is asked for them.
-pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
+pub(super) fn add_requirements(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
     let (mut files, mut requirements) = (Vec::new(), Vec::new());
-    let scratch = context.store.tmp_dir()?;
+    let scratch = packager.store.tmp_dir()?;
     for line in text.replace("\r\n", "\n").replace("\\\n", " ").lines() {
         let mut parts = line.split('#').next().unwrap_or_default().split("--hash").map(str::trim);
         let requirement = parts.next().unwrap_or_default();
@@ -47,7 +47,7 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
             .split(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c))
             .next()
             .unwrap_or_default();
-        let known = context.fetcher.pypi_files(name, &scratch.path().join("index"))?;
+        let known = packager.fetcher.pypi_files(name, &scratch.path().join("index"))?;
         // Otherwise an index could choose what is installed, by leaving a file out.
         let named = |hash: &Digest| -> Attempt<_> {
             let (file, _) = known
@@ -56,10 +56,14 @@ pub(super) fn add_requirements(context: &Context<'_>, text: &str, layer: &mut Bu
                 .ok_or(format!("the index has no file of {name} with {hash}"))?;
             Ok((file.as_str(), Some(Hash::Sha256(*hash))))
         };
-        files.extend(usable(context.tree.platform, name, hashes.iter().map(named).collect::<Attempt<_>>()?)?);
+        files.extend(usable(
+            packager.tree.platform,
+            name,
+            hashes.iter().map(named).collect::<Attempt<_>>()?,
+        )?);
         requirements.push(requirement.to_owned());
     }
-    finish(context, layer, &files, requirements)
+    finish(packager, layer, &files, requirements)
 }
 
 /// A wheel without compiled code; otherwise the source archive and the wheels for musl.
@@ -86,13 +90,13 @@ fn constraint(Distribution { name, version, resolution_markers, .. }: &Distribut
 }
 
 fn finish(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     layer: &mut Builder<'_>,
     files: &[Locked],
     requirements: Vec<String>,
 ) -> Attempt<()> {
-    for (file, hash) in files.iter().zip(download(context, files)?) {
-        add_source(context, layer, file.location.rsplit('/').next().unwrap_or_default(), &hash)?;
+    for (file, hash) in files.iter().zip(download(packager, files)?) {
+        add_source(packager, layer, file.location.rsplit('/').next().unwrap_or_default(), &hash)?;
     }
     Ok(layer.add_text(
         "requirements.txt",

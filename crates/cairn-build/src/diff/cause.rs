@@ -33,7 +33,7 @@ pub enum Cause {
     Order,
     /// The same lines, sorted by other rules.
     Locale,
-    /// A folder of the machine.
+    /// A directory of the machine.
     Path,
     /// A file name that nobody chose.
     TemporaryName,
@@ -307,7 +307,7 @@ fn about_kernels(near: &str, word: &str) -> bool {
         || ["linux", "kernel", "uname"].iter().any(|noun| near.contains(noun))
 }
 
-/// Paths that part; in their last name if one folder has them both.
+/// Paths that part; in their last name if one directory has them both.
 fn path(a: &str, b: &str) -> Option<Cause> {
     const PLACES: [&str; 7] = ["/tmp/", "/home/", "/root/", "/build/", "/var/", "/dev/shm/", "/usr/src/"];
     if !PLACES.iter().any(|place| a.contains(place) || b.contains(place)) {

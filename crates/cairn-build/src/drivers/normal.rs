@@ -173,7 +173,7 @@ fn collect(from: impl Read, scratch: &mut impl Write) -> Result<Vec<Node>, Norma
     Ok(nodes)
 }
 
-/// `COPY --chmod`: for all at or below `dest`, but not for a folder that is `dest`, nor for those above it.
+/// `COPY --chmod`: for all at or below `dest`, but not for a directory that is `dest`, nor for those above it.
 fn set_mode(nodes: &mut [Node], dest: &[u8], mode: u32) {
     for Node { entry, .. } in nodes {
         let within = dest.is_empty() || is_within(&entry.path, dest);

@@ -73,7 +73,7 @@ impl Package<'_> {
             sources: self.engine.sources.as_ref(),
         };
         let image = workers.build(&order);
-        let image = image.map_err(|said| Error::Elsewhere { package: self.name.clone(), said })?;
+        let image = image.map_err(|said| Error::Remote { package: self.name.clone(), said })?;
         let Some(image) = image else { return Ok(None) };
         let record = BuildRecord {
             engine: "remote".to_owned(),

@@ -14,11 +14,11 @@ use crate::view::{Layer, View, components};
 
 /// The directory with what its ignore file hides taken away.
 #[derive(Debug)]
-pub struct Context {
+pub struct BuildContext {
     view: View,
 }
 
-impl Context {
+impl BuildContext {
     /// The context of a package.
     pub fn open(
         package: &tree::Package,
@@ -29,8 +29,12 @@ impl Context {
             Some(application) => application.hidden.clone(),
             None => tree::ignore_file(&package.dir)?,
         };
-        let layer =
-            Arc::new(Layer::folder(package.dir.clone(), hidden, exact_modes, package.application.is_none()));
+        let layer = Arc::new(Layer::directory(
+            package.dir.clone(),
+            hidden,
+            exact_modes,
+            package.application.is_none(),
+        ));
         Ok(Self { view: View::new(vec![layer], ownership) })
     }
 
@@ -108,7 +112,7 @@ impl Context {
             let target = self.view.read_link(node)?;
             key.text("link").bytes(&target);
             // A link that is copied itself needs no more; one that is followed leads
-            // to another file of this folder.
+            // to another file of this directory.
             // One that leads in circles leads nowhere.
             let end = self.view.lookup(&node.path, true).unwrap_or_default();
             if let Some(end) = end.filter(|end| end.meta.is_file()) {

@@ -8,7 +8,7 @@ use cairn_core::graph::{self, Node};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 
-use super::pulled::{self, Alone};
+use super::pulled::{self, Prebuilt};
 use super::schedule::Task;
 use super::{Built, Engine, order};
 use crate::chain::Trees;
@@ -96,7 +96,7 @@ impl Engine {
             );
             roots.push(self.estimate_key(node.name.as_str()));
             let mut built = None;
-            if let Some(Alone { key, record }) = alone.get(&node.name) {
+            if let Some(Prebuilt { key, record }) = alone.get(&node.name) {
                 roots.push(*key);
                 built = Some(Built::before(record.clone()));
             } else if let Some(needs) = node.needs.iter().map(|n| finished.get(n).cloned()).collect() {

@@ -5,7 +5,7 @@
 //! logs/core-zlib/003.log
 //! ```
 //!
-//! The folder holds the last build that really ran something. `STATE` is `running`,
+//! The directory holds the last build that really ran something. `STATE` is `running`,
 //! `done` or `failed`; the last line of a step counts.
 
 use std::fs::{self, File, OpenOptions};
@@ -26,7 +26,7 @@ const ERRORS_ABOVE: usize = 3;
 /// The logs of one package.
 #[derive(Debug)]
 pub struct Logs {
-    folder: PathBuf,
+    directory: PathBuf,
     next: u32,
 }
 
@@ -44,20 +44,20 @@ pub struct Entry {
 }
 
 impl Logs {
-    /// Logs for `name`, below the folder `logs` of a store. What an earlier build
+    /// Logs for `name`, below the directory `logs` of a store. What an earlier build
     /// left is removed with the first step that runs.
     pub fn new(logs: &Path, name: &Name) -> Self {
-        Self { folder: logs.join(name.flat()), next: 0 }
+        Self { directory: logs.join(name.flat()), next: 0 }
     }
 
     /// Starts the log of a step.
     pub fn start(&mut self, place: &str, text: &str) -> io::Result<(Entry, File)> {
         if self.next == 0 {
-            let _ = fs::remove_dir_all(&self.folder);
-            fs::create_dir_all(&self.folder)?;
+            let _ = fs::remove_dir_all(&self.directory);
+            fs::create_dir_all(&self.directory)?;
         }
         self.next += 1;
-        let path = self.folder.join(format!("{:03}.log", self.next));
+        let path = self.directory.join(format!("{:03}.log", self.next));
         let file = OpenOptions::new().create(true).append(true).open(&path)?;
         let entry = Entry {
             path,
@@ -79,16 +79,16 @@ impl Logs {
         let file = entry.path.file_name().unwrap_or_default().to_string_lossy();
         let line = format!("{file}\t{}\t{}\t{}\n", entry.state, entry.place, entry.text);
         // Another process that builds a package of this name may have cleared it.
-        fs::create_dir_all(&self.folder)?;
-        let index = self.folder.join("index");
+        fs::create_dir_all(&self.directory)?;
+        let index = self.directory.join("index");
         OpenOptions::new().create(true).append(true).open(index)?.write_all(line.as_bytes())
     }
 }
 
 /// The steps of the last build of `name` that ran something, in order.
 pub fn list(logs: &Path, name: &Name) -> io::Result<Vec<Entry>> {
-    let folder = logs.join(name.flat());
-    let index = match fs::read_to_string(folder.join("index")) {
+    let directory = logs.join(name.flat());
+    let index = match fs::read_to_string(directory.join("index")) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
         index => index?,
     };
@@ -96,7 +96,7 @@ pub fn list(logs: &Path, name: &Name) -> io::Result<Vec<Entry>> {
     for line in index.lines() {
         let mut fields = line.splitn(4, '\t');
         let mut field = || fields.next().unwrap_or_default().to_owned();
-        let entry = Entry { path: folder.join(field()), state: field(), place: field(), text: field() };
+        let entry = Entry { path: directory.join(field()), state: field(), place: field(), text: field() };
         match entries.iter_mut().find(|known| known.path == entry.path) {
             Some(known) => *known = entry,
             None => entries.push(entry),
@@ -145,11 +145,11 @@ mod tests {
 
     #[test]
     fn the_failed_step_is_the_one_shown() {
-        let folder = std::env::temp_dir().join(format!("cairn-logs-{}", std::process::id()));
+        let directory = std::env::temp_dir().join(format!("cairn-logs-{}", std::process::id()));
         let name: Name = "core/zlib".parse().expect("a good name");
         let run = || -> io::Result<()> {
-            assert_eq!(last(&folder, &name)?, None);
-            let mut logs = Logs::new(&folder, &name);
+            assert_eq!(last(&directory, &name)?, None);
+            let mut logs = Logs::new(&directory, &name);
             let (mut first, mut out) = logs.start("Containerfile:3", "RUN\tone\ntwo")?;
             for line in 0..100 {
                 writeln!(out, "line {line}")?;
@@ -157,11 +157,11 @@ mod tests {
             logs.end(&mut first, false)?;
             let (mut second, _) = logs.start("Containerfile:4", "RUN three")?;
             logs.end(&mut second, true)?;
-            let shown = last(&folder, &name)?.expect("two steps were logged");
+            let shown = last(&directory, &name)?.expect("two steps were logged");
             assert_eq!((shown.text.as_str(), shown.state.as_str()), ("RUN one two", "failed"));
             assert_eq!(tail(&shown.path).len(), TAIL_LINES);
             assert_eq!(tail(&shown.path)[19], "line 99");
-            assert_eq!(list(&folder, &name)?.len(), 2);
+            assert_eq!(list(&directory, &name)?.len(), 2);
 
             let (mut third, mut out) = logs.start("Containerfile:5", "RUN make")?;
             writeln!(out, "a.c:3:1: error: unknown type name 'x'")?;
@@ -169,13 +169,13 @@ mod tests {
                 writeln!(out, "b.c:{line}: warning: unused")?;
             }
             logs.end(&mut third, false)?;
-            let shown = last(&folder, &name)?.expect("a third step was logged");
+            let shown = last(&directory, &name)?.expect("a third step was logged");
             assert_eq!(tail(&shown.path)[0], "a.c:3:1: error: unknown type name 'x'");
             assert_eq!(tail(&shown.path).len(), TAIL_LINES + 1);
             Ok(())
         };
         let result = run();
-        fs::remove_dir_all(&folder).expect("just written");
-        result.expect("the temporary folder is writable");
+        fs::remove_dir_all(&directory).expect("just written");
+        result.expect("the temporary directory is writable");
     }
 }

@@ -16,7 +16,7 @@ use crate::record::{BuildRecord, Origin};
 use crate::steps::Key;
 
 /// The record of an image, and the key that leads to it.
-pub struct Alone {
+pub struct Prebuilt {
     pub key: Digest,
     pub record: BuildRecord,
 }
@@ -31,7 +31,7 @@ pub fn any() -> Digest {
 /// # Errors
 ///
 /// A store that cannot be written, a record of no package in `tree`.
-pub fn stand_alone(store: &Store, tree: &Tree, records: &[&BuildRecord]) -> Result<(), Error> {
+pub fn register_prebuilt(store: &Store, tree: &Tree, records: &[&BuildRecord]) -> Result<(), Error> {
     let names: Vec<Name> = records.iter().map(|record| record.name.clone()).collect();
     let keys = keys(tree, &graph::order(tree, &names)?);
     for record in records {
@@ -57,7 +57,7 @@ fn keys(tree: &Tree, order: &[Node]) -> BTreeMap<Name, Digest> {
 
 impl Engine {
     /// The images that were brought here alone, and that the tree still describes.
-    pub(super) fn alone(&self) -> Result<&BTreeMap<Name, Alone>, Error> {
+    pub(super) fn alone(&self) -> Result<&BTreeMap<Name, Prebuilt>, Error> {
         if let Some(found) = self.alone.get() {
             return Ok(found);
         }
@@ -65,7 +65,7 @@ impl Engine {
         Ok(self.alone.get_or_init(|| found))
     }
 
-    fn find_alone(&self) -> Result<BTreeMap<Name, Alone>, Error> {
+    fn find_alone(&self) -> Result<BTreeMap<Name, Prebuilt>, Error> {
         let mut found = BTreeMap::new();
         if self.options.no_cache || self.store.get_step(&any())?.is_none() {
             return Ok(found);
@@ -81,7 +81,7 @@ impl Engine {
             let own = self.whole(&BuildRecord::key(&record.definition))?.filter(|own| {
                 own.origin == Origin::Built && (own.image == record.image || self.targets.contains(&name))
             });
-            found.insert(name, Alone { key, record: own.unwrap_or(record) });
+            found.insert(name, Prebuilt { key, record: own.unwrap_or(record) });
         }
         Ok(found)
     }

@@ -132,7 +132,7 @@ impl Build<'_> {
     }
 
     /// The chain and path that `source` of `from` means. Files of the context are
-    /// copied into a tree of their own, so that nothing of the host's folder (owners,
+    /// copied into a tree of their own, so that nothing of the host's directory (owners,
     /// times, what the ignore file hides) is seen inside.
     fn mounted(&self, from: &CopyFrom, source: &str) -> Result<(Chain, String), Cause> {
         if let Some(chain) = self.chain_of(from)? {

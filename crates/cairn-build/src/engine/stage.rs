@@ -22,7 +22,7 @@ use cairn_core::digest::Digest;
 use cairn_core::image;
 use cairn_core::plan::{self, Base, CopyFrom, ImageRef, Op, Plan};
 
-use super::context::Context;
+use super::context::BuildContext;
 use super::package::Package;
 use crate::chain::{Chain, MAX_TREES, Tree, set_root_mode};
 use crate::copy::Copy;
@@ -49,7 +49,7 @@ pub struct Files {
 pub struct Build<'a> {
     pub(super) package: &'a Package<'a>,
     pub(super) plan: &'a Plan,
-    context: Context,
+    context: BuildContext,
     /// What the steps of each stage give, by place in the plan.
     output: Vec<Output>,
     finished: Vec<Files>,
@@ -154,7 +154,7 @@ impl<'a> Build<'a> {
     pub fn new(package: &'a Package<'a>, plan: &'a Plan, image: bool) -> Result<Self, Error> {
         let trees = &package.engine.trees;
         let exact = package.engine.options.exact_modes;
-        let context = Context::open(package.source, trees.ownership(), exact)
+        let context = BuildContext::open(package.source, trees.ownership(), exact)
             .map_err(|error| Error::Io(std::io::Error::other(error.to_string())))?;
         let output = outputs(plan, image);
         Ok(Self {

@@ -54,7 +54,7 @@ pub struct Layer {
     /// Whiteouts and opaque directories are looked for.
     marks: bool,
     /// A person's own directory: everything counts as root's.
-    folder: bool,
+    directory: bool,
     /// It is a package's directory, and not an application's.
     is_package: bool,
     /// Of a file's permissions only counts whether it is executable, and its time does not.
@@ -81,15 +81,15 @@ impl Layer {
     /// something from the trees below it.
     pub fn tree(root: PathBuf, links: LinkOwners, marks: bool) -> Self {
         let (hidden, handle) = Default::default();
-        Self { root, links, marks, folder: false, is_package: false, plain: false, hidden, handle }
+        Self { root, links, marks, directory: false, is_package: false, plain: false, hidden, handle }
     }
 
     /// A person's own directory, without what `hidden` fits: everything in it counts as
     /// root's. Unless `exact`, its times count as the epoch, and of the permissions
     /// only whether a file is executable: the rest depends on the checkout.
-    pub fn folder(root: PathBuf, hidden: Patterns, exact: bool, is_package: bool) -> Self {
+    pub fn directory(root: PathBuf, hidden: Patterns, exact: bool, is_package: bool) -> Self {
         let (links, handle) = Default::default();
-        Self { root, links, marks: false, folder: true, is_package, plain: !exact, hidden, handle }
+        Self { root, links, marks: false, directory: true, is_package, plain: !exact, hidden, handle }
     }
 
     fn disk(&self, path: &[u8]) -> PathBuf {
@@ -337,7 +337,7 @@ impl View {
     /// Who owns it in the image.
     pub fn owner(&self, node: &Node) -> io::Result<Owner> {
         let layer = &self.layers[node.layer];
-        if layer.folder {
+        if layer.directory {
             return Ok((0, 0));
         }
         self.ownership.get(&self.disk(node), &node.meta, &node.path, &layer.links)

@@ -1,8 +1,8 @@
-//! `cairn worker NAME CPUS DEFINITION`: builds one package out of the folder it is in, for `cairn build --remote`.
+//! `cairn worker NAME CPUS DEFINITION`: builds one package out of the directory it is in, for `cairn build --remote`.
 //!
 //! ```text
 //! packages/GROUP/NAME/    its definition; of what it needs only the names
-//! rest                    its links and empty folders
+//! rest                    its links and empty directories
 //! needs                   records of the images that it needs
 //! blobs/sha256/HEX        the blobs of those
 //! sources/HEX             its source archives
@@ -65,7 +65,7 @@ fn build(args: &Job<'_>, here: &Path, work: &Path) -> Result<()> {
     let mut engine = Engine::new(store.clone(), Arc::new(tree), Options::default());
     engine.options.circumstances.cpus = args.cpus.max(1);
     engine.options.idle_cpus = args.cpus == 0;
-    engine.sources = Arc::new(Folder(here.join(SOURCES)));
+    engine.sources = Arc::new(Directory(here.join(SOURCES)));
     let needs = fs::read_to_string(here.join(NEEDS)).map_err(doing("read what is needed"))?;
     let mut images = BTreeMap::new();
     for line in needs.lines() {
@@ -94,12 +94,12 @@ fn build(args: &Job<'_>, here: &Path, work: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A folder on a disk that builds can be made on. Some servers lay the inputs out in a view that keeps no
+/// A directory on a disk that builds can be made on. Some servers lay the inputs out in a view that keeps no
 /// attributes; the machine may have another disk, or memory.
 fn place(here: &Path) -> Result<PathBuf> {
     let mut failure = Failure::failed("this machine cannot build: none of its file systems is suitable");
-    for folder in [here, Path::new("/var/tmp"), Path::new("/tmp"), Path::new("/dev/shm")] {
-        let own = folder.join(format!("cairn-{}", std::process::id()));
+    for directory in [here, Path::new("/var/tmp"), Path::new("/tmp"), Path::new("/dev/shm")] {
+        let own = directory.join(format!("cairn-{}", std::process::id()));
         if fs::create_dir_all(&own).is_err() {
             continue;
         }
@@ -107,7 +107,7 @@ fn place(here: &Path) -> Result<PathBuf> {
             cairn_sandbox::probe(&own).into_iter().find(|check| check.name == "sandbox" && !check.ok);
         let Some(check) = lacking else { return Ok(own) };
         let _ = fs::remove_dir_all(&own);
-        failure = failure.cause(format!("{}: {}", folder.display(), check.found));
+        failure = failure.cause(format!("{}: {}", directory.display(), check.found));
         if let Some(fix) = check.fix {
             failure = failure.hint(fix);
         }
@@ -115,7 +115,7 @@ fn place(here: &Path) -> Result<PathBuf> {
     Err(failure)
 }
 
-/// A folder with files and folders only.
+/// A directory with files and directories only.
 fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
@@ -130,7 +130,7 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Links and empty folders.
+/// Links and empty directories.
 fn rest(list: &Path, package: &Path) -> io::Result<()> {
     let list = Value::parse(&fs::read(list)?).map_err(io::Error::other)?;
     for entry in list.as_array().unwrap_or_default() {
@@ -147,9 +147,9 @@ fn rest(list: &Path, package: &Path) -> io::Result<()> {
 }
 
 /// Archives by their hashes.
-struct Folder(PathBuf);
+struct Directory(PathBuf);
 
-impl Sources for Folder {
+impl Sources for Directory {
     fn fetch(
         &self,
         source: &SourceUrl,

@@ -1,9 +1,9 @@
 //! A second cairn, started as somebody else would start it.
 //!
-//! The other user, locale, time zone, umask, home and working folder are the process's; the
+//! The other user, locale, time zone, umask, home and working directory are the process's; the
 //! other clock, processors and so on are what it shows its RUN lines (`--elsewhere`).
 
-use super::second_site::Elsewhere;
+use super::second_site::SecondSite;
 use crate::Engine;
 use crate::diff::Known;
 use crate::drivers::{EMBEDDED, Foreign};
@@ -21,7 +21,7 @@ const ENVIRONMENT: [(&str, &str); 4] =
 
 /// One process that builds.
 pub struct Child<'a> {
-    elsewhere: &'a Elsewhere,
+    site: &'a SecondSite,
     /// For a person.
     name: String,
     store: PathBuf,
@@ -34,12 +34,12 @@ pub struct Child<'a> {
 
 impl<'a> Child<'a> {
     /// cairn's own engine, under other conditions.
-    pub fn cairn(engine: &Engine, same: &[Same], quiet: bool, elsewhere: &'a Elsewhere) -> Self {
+    pub fn cairn(engine: &Engine, same: &[Same], quiet: bool, site: &'a SecondSite) -> Self {
         let ours = &engine.options.circumstances;
         let theirs = conditions::other(ours, same);
-        let mut child = Child::new(None, engine, quiet, elsewhere, 1);
+        let mut child = Child::new(None, engine, quiet, site, 1);
         child.same = same.to_vec();
-        child.known = Known { user: elsewhere.user, ..conditions::known(ours, &theirs) };
+        child.known = Known { user: site.user, ..conditions::known(ours, &theirs) };
         child
     }
 
@@ -48,17 +48,17 @@ impl<'a> Child<'a> {
         foreign: Foreign,
         engine: &Engine,
         quiet: bool,
-        elsewhere: &'a Elsewhere,
+        site: &'a SecondSite,
         number: usize,
     ) -> Self {
-        Child::new(Some(foreign), engine, quiet, elsewhere, number)
+        Child::new(Some(foreign), engine, quiet, site, number)
     }
 
     fn new(
         foreign: Option<Foreign>,
         engine: &Engine,
         quiet: bool,
-        elsewhere: &'a Elsewhere,
+        site: &'a SecondSite,
         number: usize,
     ) -> Self {
         let mut options = vec![
@@ -70,7 +70,7 @@ impl<'a> Child<'a> {
             "--uncompared".to_owned(),
         ];
         for package in engine.tree.packages.values().filter(|package| package.application.is_some()) {
-            options.push(format!("--file={}", elsewhere.dockerfile().display()));
+            options.push(format!("--file={}", site.dockerfile().display()));
             options.push(format!("--target={}", package.recipe.stages.len() - 1));
             let args =
                 package.args.iter().chain(engine.options.proxies.iter().map(|(name, value)| (name, value)));
@@ -83,21 +83,21 @@ impl<'a> Child<'a> {
         if quiet {
             options.push("--quiet".to_owned());
         }
-        let name = match (foreign, elsewhere.user) {
+        let name = match (foreign, site.user) {
             (Some(engine), _) => {
                 format!("by {}", engine.version().unwrap_or_else(|| engine.name().to_owned()))
             }
             (None, Some(user)) => format!("elsewhere as user {user}"),
             (None, None) => "elsewhere".to_owned(),
         };
-        let (store, known) = (elsewhere.store(number), Known::default());
-        Child { elsewhere, name, store, engine: foreign, same: Vec::new(), known, options }
+        let (store, known) = (site.store(number), Known::default());
+        Child { site, name, store, engine: foreign, same: Vec::new(), known, options }
     }
 
     fn command(&self, names: &[Name]) -> std::io::Result<Command> {
         let mut command = Command::new("/bin/sh");
-        command.args(["-c", "umask 077; exec \"$0\" \"$@\""]).arg(self.elsewhere.tool()?);
-        command.arg("--home").arg(&self.store).arg("--tree").arg(self.elsewhere.tree());
+        command.args(["-c", "umask 077; exec \"$0\" \"$@\""]).arg(self.site.tool()?);
+        command.arg("--home").arg(&self.store).arg("--tree").arg(self.site.tree());
         command.arg("build").args(&self.options);
         if self.engine.is_none() {
             command.arg("--elsewhere");
@@ -128,7 +128,7 @@ impl Witness for Child<'_> {
 
     fn owner(&self) -> Option<(u32, u32)> {
         // An engine's daemon or storage belongs to whoever we are.
-        self.elsewhere.user.filter(|_| self.engine.is_none()).map(|user| (user, user))
+        self.site.user.filter(|_| self.engine.is_none()).map(|user| (user, user))
     }
 
     fn known(&self) -> Known {

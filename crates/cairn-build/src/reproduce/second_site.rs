@@ -14,22 +14,22 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt, chown, symlink};
 use std::path::{Path, PathBuf};
 
-/// A file that is locked for as long as somebody builds in the folder that it is in.
+/// A file that is locked for as long as somebody builds in the directory that it is in.
 const IN_USE: &str = "in use";
 
-/// A folder that goes away with the comparison.
-pub struct Elsewhere {
+/// A directory that goes away with the comparison.
+pub struct SecondSite {
     root: PathBuf,
-    /// Held, so that nobody sweeps the folder away.
+    /// Held, so that nobody sweeps the directory away.
     _in_use: File,
     /// Who builds there, if not we.
     pub user: Option<u32>,
     kept: bool,
 }
 
-impl Elsewhere {
+impl SecondSite {
     /// Copies the definitions of `names` (and the tool, if another user must run it).
-    pub fn new(engine: &Engine, given: Option<&Path>, same: &[Same], names: &[Name]) -> Result<Elsewhere> {
+    pub fn new(engine: &Engine, given: Option<&Path>, same: &[Same], names: &[Name]) -> Result<SecondSite> {
         // Where only root may create a network interface, another user cannot build with a network.
         let is_possible =
             !engine.options.network || fs::metadata("/dev/net/tun").is_ok_and(|tun| tun.mode() & 6 == 6);
@@ -39,35 +39,36 @@ impl Elsewhere {
             None => place(engine.store.home(), user.is_some()),
         };
         sweep(&root);
-        let folder = new_folder(&root).map_err(doing(format!("make a directory in {}", root.display())))?;
-        let root = folder.join("another place");
+        let directory =
+            new_directory(&root).map_err(doing(format!("make a directory in {}", root.display())))?;
+        let root = directory.join("another place");
         let failed = || doing::<io::Error>(format!("write {}", root.display()));
-        let _in_use = lock(&folder).map_err(failed())?;
+        let _in_use = lock(&directory).map_err(failed())?;
         if let Some(user) = user {
-            chown(&folder, None, Some(user)).map_err(failed())?;
-            set_mode(&folder, 0o710).map_err(failed())?;
+            chown(&directory, None, Some(user)).map_err(failed())?;
+            set_mode(&directory, 0o710).map_err(failed())?;
         }
         fs::create_dir(&root).map_err(failed())?;
-        let elsewhere = Elsewhere { root: root.clone(), _in_use, user, kept: false };
+        let site = SecondSite { root: root.clone(), _in_use, user, kept: false };
         set_mode(&root, 0o755).map_err(failed())?;
-        let packages = elsewhere.tree().join("packages");
+        let packages = site.tree().join("packages");
         for name in names {
             if engine.tree.packages[name].application.is_some() {
-                elsewhere.copy_application(&engine.tree.packages[name]).map_err(failed())?;
+                site.copy_application(&engine.tree.packages[name]).map_err(failed())?;
                 continue;
             }
             let (from, to) = (&engine.tree.packages[name].dir, packages.join(name.as_str()));
             copy(from, &to).map_err(failed())?;
-            let above = to.ancestors().skip(1).take_while(|folder| **folder != root);
-            above.into_iter().try_for_each(|folder| set_mode(folder, 0o755)).map_err(failed())?;
+            let above = to.ancestors().skip(1).take_while(|directory| **directory != root);
+            above.into_iter().try_for_each(|directory| set_mode(directory, 0o755)).map_err(failed())?;
         }
-        elsewhere.record_cross_inputs(engine, names)?;
+        site.record_cross_inputs(engine, names)?;
         if user.is_some() {
             let tool = std::env::current_exe().map_err(doing("find this program"))?;
-            fs::copy(tool, elsewhere.root.join("cairn")).map_err(failed())?;
-            set_mode(&elsewhere.root.join("cairn"), 0o755).map_err(failed())?;
+            fs::copy(tool, site.root.join("cairn")).map_err(failed())?;
+            set_mode(&site.root.join("cairn"), 0o755).map_err(failed())?;
         }
-        Ok(elsewhere)
+        Ok(site)
     }
 
     /// Copies the context. The Dockerfile goes beside it with an empty ignore file, since nothing is left to hide.
@@ -128,7 +129,7 @@ impl Elsewhere {
     }
 }
 
-impl Drop for Elsewhere {
+impl Drop for SecondSite {
     fn drop(&mut self) {
         if self.kept {
             return;
@@ -139,25 +140,25 @@ impl Drop for Elsewhere {
     }
 }
 
-/// A folder in `place` that was not there before, for nobody but us: others may write to
+/// A directory in `place` that was not there before, for nobody but us: others may write to
 /// `place`, too.
-fn new_folder(place: &Path) -> io::Result<PathBuf> {
+fn new_directory(place: &Path) -> io::Result<PathBuf> {
     fs::create_dir_all(place)?;
     let mut names = (0..).map(|n| place.join(format!("reproduce-{}-{n}", std::process::id())));
     names
-        .find_map(|folder| match DirBuilder::new().mode(0o700).create(&folder) {
+        .find_map(|directory| match DirBuilder::new().mode(0o700).create(&directory) {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => None,
-            made => Some(made.map(|()| folder)),
+            made => Some(made.map(|()| directory)),
         })
         .unwrap_or_else(|| Err(io::ErrorKind::AlreadyExists.into()))
 }
 
-/// Marks a folder as used by this process. The file gets its name when it is locked.
-fn lock(folder: &Path) -> io::Result<File> {
-    let unnamed = folder.join("in use, soon");
+/// Marks a directory as used by this process. The file gets its name when it is locked.
+fn lock(directory: &Path) -> io::Result<File> {
+    let unnamed = directory.join("in use, soon");
     let file = File::create_new(&unnamed)?;
     flock(&file, FlockOperation::NonBlockingLockExclusive)?;
-    fs::rename(&unnamed, folder.join(IN_USE))?;
+    fs::rename(&unnamed, directory.join(IN_USE))?;
     Ok(file)
 }
 
@@ -192,7 +193,7 @@ fn place(store: &Path, another_user: bool) -> PathBuf {
     if another_user { PathBuf::from("/var/tmp") } else { store.join("tmp") }
 }
 
-/// Copies a folder and all below it, for everybody who gets there to read; links stay
+/// Copies a directory and all below it, for everybody who gets there to read; links stay
 /// links. Of a file's mode a definition knows only whether it can be executed.
 fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;

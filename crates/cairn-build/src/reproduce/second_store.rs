@@ -12,7 +12,7 @@ use cairn_core::store::Store;
 use cairn_core::tree::Name;
 
 use super::{ReproduceError, Witness};
-use crate::engine::pulled::stand_alone;
+use crate::engine::pulled::register_prebuilt;
 use crate::engine::{Built, Engine};
 use crate::pinned;
 use crate::record::{BuildRecord, Origin};
@@ -39,7 +39,7 @@ impl Engine {
             copy_image(&self.store, &store, &*self.image(&record.image)?)?;
             record.save(&store)?;
         }
-        stand_alone(&store, &self.tree, &records.iter().collect::<Vec<_>>())?;
+        register_prebuilt(&store, &self.tree, &records.iter().collect::<Vec<_>>())?;
         for name in names {
             for (_, pin) in self.tree.packages[name].pins() {
                 if let Some(image) = pinned::find(&self.store, &pin, self.tree.platform) {

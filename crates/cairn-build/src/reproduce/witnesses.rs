@@ -1,7 +1,7 @@
 //! Who builds a second time, and what counts as reproduced already.
 
 use super::child::Child;
-use super::second_site::Elsewhere;
+use super::second_site::SecondSite;
 use super::{ReproduceError, Reproduced, Same, Witness, ledger};
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::record::BuildRecord;
@@ -114,10 +114,10 @@ pub fn ask(
     witnesses: &Witnesses,
     report: &dyn Report,
     targets: &[Name],
-    elsewhere: &Elsewhere,
+    site: &SecondSite,
 ) -> std::result::Result<Vec<(&'static str, Reproduced)>, ReproduceError> {
     let told = &mut |name: &Name| report.note(&format!("{name}: comparing"));
-    let mut own = Child::cairn(engine, &witnesses.same, witnesses.quiet, elsewhere);
+    let mut own = Child::cairn(engine, &witnesses.same, witnesses.quiet, site);
     let results = engine.reproduce(targets, witnesses.all, &mut [&mut own as &mut dyn Witness], told)?;
     let mut results: Vec<_> = results.into_iter().map(|result| (EMBEDDED, result)).collect();
     for (index, foreign) in witnesses.engines(engine).into_iter().enumerate() {
@@ -132,7 +132,7 @@ pub fn ask(
         if able.is_empty() {
             continue;
         }
-        let mut other = Child::foreign(foreign, engine, witnesses.quiet, elsewhere, index + 2);
+        let mut other = Child::foreign(foreign, engine, witnesses.quiet, site, index + 2);
         let theirs = engine.reproduce(&able, false, &mut [&mut other as &mut dyn Witness], told)?;
         results.extend(theirs.into_iter().map(|result| (foreign.name(), result)));
     }

@@ -1,4 +1,4 @@
-//! A package tree and a store in a temporary folder, and images whose only program is
+//! A package tree and a store in a temporary directory, and images whose only program is
 //! `tool.c`, compiled statically.
 
 #![allow(dead_code, reason = "each test file uses its own part")]
@@ -22,7 +22,7 @@ impl Area {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         let count = COUNT.fetch_add(1, Ordering::Relaxed);
         let path = std::env::temp_dir().join(format!("cairn-build-{}-{count}", std::process::id()));
-        fs::create_dir_all(&path).expect("the temporary folder is writable");
+        fs::create_dir_all(&path).expect("the temporary directory is writable");
         Self(path)
     }
 

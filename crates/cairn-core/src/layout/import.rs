@@ -1,4 +1,4 @@
-//! Images from somebody else's OCI layout, an unpacked folder.
+//! Images from somebody else's OCI layout, an unpacked directory.
 //!
 //! ```text
 //! DIR/blobs/sha256/HEX    all that is read: the caller says which manifest it wants
@@ -64,7 +64,7 @@ mod tests {
         let layer = b"a layer".as_slice();
         let digest = Digest::of(layer);
         let made = assemble(&Config::scratch("amd64"), &[Layer { digest, size: layer.len() as u64 }]);
-        fs::create_dir_all(dir.join("blobs/sha256")).expect("a temporary folder");
+        fs::create_dir_all(dir.join("blobs/sha256")).expect("a temporary directory");
         for bytes in [layer, &made.config_bytes, &made.manifest_bytes] {
             fs::write(dir.join("blobs/sha256").join(Digest::of(bytes).hex()), bytes).expect("a file");
         }
@@ -73,8 +73,8 @@ mod tests {
 
     #[test]
     fn a_whole_image_is_copied_and_any_other_byte_is_refused() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let (dir, home) = (folder.path().join("layout"), folder.path().join("store"));
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let (dir, home) = (directory.path().join("layout"), directory.path().join("store"));
         let (manifest, layer) = layout(&dir);
         let store = Store::open(&home).expect("a new store");
         let path = dir.join("blobs/sha256").join(layer.hex());
@@ -97,10 +97,10 @@ mod tests {
 
     #[test]
     fn what_is_no_file_is_refused_without_waiting() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let dir = folder.path().join("layout");
+        let directory = tempfile::tempdir().expect("a temporary directory");
+        let dir = directory.path().join("layout");
         let (manifest, layer) = layout(&dir);
-        let store = Store::open(&folder.path().join("store")).expect("a new store");
+        let store = Store::open(&directory.path().join("store")).expect("a new store");
         let path = dir.join("blobs/sha256").join(layer.hex());
         fs::remove_file(&path).expect("it is there");
         rustix::fs::mkfifoat(rustix::fs::CWD, &path, rustix::fs::Mode::RUSR).expect("a pipe");

@@ -74,19 +74,19 @@ impl Registry {
                 && !part.is_empty()
                 && part.bytes().all(|c| c.is_ascii_alphanumeric() || b"+-._~@".contains(&c))
         };
-        let (folder, file) = path.rsplit_once('/').unwrap_or(("", path));
-        let name = folder.strip_suffix("/-").unwrap_or(folder);
+        let (directory, file) = path.rsplit_once('/').unwrap_or(("", path));
+        let name = directory.strip_suffix("/-").unwrap_or(directory);
         let entry = match self {
-            Self::Crates => versioned(name, name, file, ".crate").filter(|_| name == folder && good(name)),
+            Self::Crates => versioned(name, name, file, ".crate").filter(|_| name == directory && good(name)),
             Self::Npm => {
                 let last = match name.strip_prefix('@').map(|scoped| scoped.split_once('/')) {
                     None => Some(name).filter(|name| !name.starts_with('@')),
                     Some(scoped) => scoped.filter(|(scope, _)| good(scope)).map(|(_, last)| last),
                 };
-                let last = last.filter(|last| name != folder && good(last));
+                let last = last.filter(|last| name != directory && good(last));
                 last.and_then(|last| versioned(name, last, file, ".tgz"))
             }
-            Self::Pypi => match folder.split('/').collect::<Vec<_>>()[..] {
+            Self::Pypi => match directory.split('/').collect::<Vec<_>>()[..] {
                 [kind, initial, name] if good(kind) && name.starts_with(initial) && good(name) => {
                     Some(Entry { name, version: "", file })
                 }

@@ -1,8 +1,8 @@
 //! A store belongs to one user, and nobody else gets into it.
 //!
-//! Images have setuid programs and folders that everybody may write to. On the host's
-//! file system they would serve every local user, so the store's folders have mode 0700.
-//! They inherit neither a group nor an access control list from the folder that the store
+//! Images have setuid programs and directories that everybody may write to. On the host's
+//! file system they would serve every local user, so the store's directories have mode 0700.
+//! They inherit neither a group nor an access control list from the directory that the store
 //! lies in: an ordinary user's sandbox knows no group but the user's own.
 
 use std::fs::{self, DirBuilder, Metadata, Permissions};
@@ -21,7 +21,7 @@ const OTHERS: [&str; 5] = ["mode", "stat", "trust.json", "unchecked", "lost+foun
 
 const LISTS: [&str; 2] = ["system.posix_acl_default", "system.posix_acl_access"];
 
-/// Makes the folders of the store at `home`, or checks that they are ours and closes them.
+/// Makes the directories of the store at `home`, or checks that they are ours and closes them.
 ///
 /// Returns false on a read-only disk: what is in the store can still be used.
 pub(super) fn claim(home: &Path) -> Result<bool> {
@@ -29,15 +29,15 @@ pub(super) fn claim(home: &Path) -> Result<bool> {
     if !home.exists() {
         fs::create_dir_all(parent).map_err(at("make", parent))?;
     }
-    // Somebody may keep a store in a folder like /tmp: then only what is in it is closed.
-    let mut writable = folder(home, is_dedicated(home))?;
+    // Somebody may keep a store in a directory like /tmp: then only what is in it is closed.
+    let mut writable = directory(home, is_dedicated(home))?;
     // If an older cairn is at work there, it is the next one's turn: it needs its trees.
     let busy = writable && !doubt_open_trees(home)?;
     for dir in DIRS.into_iter().filter(|dir| !(busy && *dir == "trees")) {
         for (end, _) in dir.match_indices('/') {
-            writable &= folder(&home.join(&dir[..end]), true)?;
+            writable &= directory(&home.join(&dir[..end]), true)?;
         }
-        writable &= folder(&home.join(dir), true)?;
+        writable &= directory(&home.join(dir), true)?;
     }
     Ok(writable)
 }
@@ -58,8 +58,8 @@ fn doubt_open_trees(home: &Path) -> Result<bool> {
     Ok(true)
 }
 
-/// Makes one folder, or checks it and, if it is `only` the store's, closes it.
-fn folder(path: &Path, only: bool) -> Result<bool> {
+/// Makes one directory, or checks it and, if it is `only` the store's, closes it.
+fn directory(path: &Path, only: bool) -> Result<bool> {
     let new = match DirBuilder::new().mode(0o700).create(path) {
         Ok(()) => true,
         Err(error) if error.kind() == ErrorKind::AlreadyExists => false,
@@ -76,7 +76,7 @@ fn folder(path: &Path, only: bool) -> Result<bool> {
     }
 }
 
-/// Fails if the folder is somebody else's. A link to another disk is fine as long as
+/// Fails if the directory is somebody else's. A link to another disk is fine as long as
 /// nobody else can point it elsewhere.
 fn owned(path: &Path) -> Result<Metadata> {
     let meta = fs::metadata(path).map_err(at("open", path))?;
@@ -93,7 +93,7 @@ fn is_closed(path: &Path, meta: &Metadata) -> bool {
     meta.mode() & 0o7077 == 0 && !LISTS.into_iter().any(has)
 }
 
-/// `inherited`: the group may be that of the folder above.
+/// `inherited`: the group may be that of the directory above.
 fn close(path: &Path, inherited: bool) -> io::Result<()> {
     for list in LISTS {
         match rustix::fs::removexattr(path, list) {
@@ -107,7 +107,7 @@ fn close(path: &Path, inherited: bool) -> io::Result<()> {
     fs::set_permissions(path, Permissions::from_mode(0o700))
 }
 
-/// Whether nothing but a store is in the folder.
+/// Whether nothing but a store is in the directory.
 fn is_dedicated(home: &Path) -> bool {
     let known =
         |name: &str| OTHERS.contains(&name) || DIRS.iter().any(|dir| dir.split('/').next() == Some(name));

@@ -106,15 +106,15 @@ mod tests {
     use super::*;
     use rustix::fs::{mkdirat, openat, symlinkat};
 
-    fn folder(name: &str) -> std::path::PathBuf {
+    fn directory(name: &str) -> std::path::PathBuf {
         let path = std::env::temp_dir().join(format!("cairn-remove-{name}-{}", std::process::id()));
         fs::create_dir(&path).expect("the name is unique");
         path
     }
 
     #[test]
-    fn folders_nested_deeper_than_any_path_go() {
-        let top = folder("deep");
+    fn directories_nested_deeper_than_any_path_go() {
+        let top = directory("deep");
         let mut dir = openat(CWD, &top, OFlags::DIRECTORY, Mode::empty()).expect("it is there");
         for _ in 0..3_000 {
             mkdirat(&dir, "d", Mode::RWXU).expect("writable");
@@ -127,8 +127,8 @@ mod tests {
     }
 
     #[test]
-    fn folders_that_forbid_it_go_and_what_links_lead_to_stays() {
-        let (top, kept) = (folder("closed"), folder("kept"));
+    fn directories_that_forbid_it_go_and_what_links_lead_to_stays() {
+        let (top, kept) = (directory("closed"), directory("kept"));
         fs::write(kept.join("file"), "").expect("writable");
         for mode in [0o000, 0o100, 0o500] {
             let dir = top.join(format!("{mode}"));

@@ -214,7 +214,7 @@ impl History {
                 *finished = time.min(*finished);
             }
         }
-        for log in list(&home.join("logs")).flat_map(|folder| list(&folder.path())) {
+        for log in list(&home.join("logs")).flat_map(|directory| list(&directory.path())) {
             history.last = history.last.max(changed(&log).unwrap_or(SystemTime::UNIX_EPOCH));
         }
         history

@@ -1,4 +1,4 @@
-//! One text file of the tree: never through a link that leaves its folder, never without an end.
+//! One text file of the tree: never through a link that leaves its directory, never without an end.
 //!
 //! Git carries links, so `.containerignore` may point at `/dev/zero` or at a file of the host.
 
@@ -16,13 +16,13 @@ use crate::text;
 /// No text of a tree is larger, in bytes.
 pub const MAX_TEXT: u64 = 16 << 20;
 
-/// The text file at `name` below `folder`, without a byte order mark; `None` if there is none.
+/// The text file at `name` below `directory`, without a byte order mark; `None` if there is none.
 ///
-/// A link counts if it stays below `folder`. Anything else but a file is an error, as is text
+/// A link counts if it stays below `directory`. Anything else but a file is an error, as is text
 /// that is not UTF-8 or larger than [`MAX_TEXT`].
-pub fn read_text(folder: &Path, name: &str) -> Result<Option<String>, Error> {
-    let path = folder.join(name);
-    let Some((file, meta)) = open(folder, name)? else { return Ok(None) };
+pub fn read_text(directory: &Path, name: &str) -> Result<Option<String>, Error> {
+    let path = directory.join(name);
+    let Some((file, meta)) = open(directory, name)? else { return Ok(None) };
     if meta.len() > MAX_TEXT {
         return Err(Error::Entry { path, what: "larger than 16 MiB" });
     }
@@ -34,9 +34,9 @@ pub fn read_text(folder: &Path, name: &str) -> Result<Option<String>, Error> {
     }
 }
 
-/// Opens a regular file in `folder`; `None` if nothing has that name.
-fn open(folder: &Path, name: &str) -> Result<Option<(File, Metadata)>, Error> {
-    let path = folder.join(name);
+/// Opens a regular file in `directory`; `None` if nothing has that name.
+fn open(directory: &Path, name: &str) -> Result<Option<(File, Metadata)>, Error> {
+    let path = directory.join(name);
     // Without NONBLOCK a pipe would wait for somebody to write.
     let flags = OFlags::RDONLY | OFlags::CLOEXEC | OFlags::NONBLOCK;
     // NOFOLLOW watches the last name only.
@@ -52,8 +52,8 @@ fn open(folder: &Path, name: &str) -> Result<Option<(File, Metadata)>, Error> {
         if error != Errno::LOOP {
             return Err(error);
         }
-        let folder = openat(CWD, folder, OFlags::PATH | OFlags::CLOEXEC, Mode::empty())?;
-        openat2(folder, name, flags, Mode::empty(), ResolveFlags::BENEATH | ResolveFlags::NO_MAGICLINKS)
+        let directory = openat(CWD, directory, OFlags::PATH | OFlags::CLOEXEC, Mode::empty())?;
+        openat2(directory, name, flags, Mode::empty(), ResolveFlags::BENEATH | ResolveFlags::NO_MAGICLINKS)
     });
     let file = match opened {
         Ok(file) => File::from(file),

@@ -109,7 +109,7 @@ fn what_is_wrong_with_one_package_is_kept_with_it() {
 }
 
 #[test]
-fn a_folder_that_cannot_be_a_package_stops_no_other() {
+fn a_directory_that_cannot_be_a_package_stops_no_other() {
     let dir = Temporary::new("name");
     dir.put("core/good/Containerfile", "FROM scratch\n");
     dir.put("core/good (copy)/Containerfile", "FROM scratch\n");

@@ -1,6 +1,6 @@
 //! The test suite that comes with a package's sources.
 //!
-//! Such a suite runs in the folder where the package was compiled. So [`UPSTREAM_TEST`] is read as
+//! Such a suite runs in the directory where the package was compiled. So [`UPSTREAM_TEST`] is read as
 //! the continuation of the Containerfile: it begins with `FROM build`, and finished steps are reused.
 
 use super::{Error, FileEntry, FileKind, LazyRecipe, Package, RECIPE, UPSTREAM_TEST, read_text};
@@ -22,7 +22,7 @@ pub(super) fn test(package: &Package) -> Result<Option<Package>, Error> {
         let path = package.dir.join(UPSTREAM_TEST);
         return Err(Error::Entry { path, what: "it has no stage: begin it with FROM build" });
     }
-    // The result is an empty image: the build folder is large, and its history may name a mirror.
+    // The result is an empty image: the build directory is large, and its history may name a mirror.
     let recipe =
         parse(format!("{text}\nWORKDIR /.passed\nFROM scratch\nCOPY --from={last} /.passed /.passed\n"))?;
     let kind = FileKind::File { digest: Digest::of(recipe.text.as_bytes()), executable: false };

@@ -83,7 +83,8 @@ pub(super) fn address(said: &str, file: &str) -> Result<String, AttemptError> {
 
 /// Whether a directory in `PATH` has this program.
 pub fn is_program(name: &str) -> bool {
-    env::var_os("PATH").is_some_and(|path| env::split_paths(&path).any(|folder| folder.join(name).is_file()))
+    env::var_os("PATH")
+        .is_some_and(|path| env::split_paths(&path).any(|directory| directory.join(name).is_file()))
 }
 
 /// What the client prints on both streams, if it succeeds.

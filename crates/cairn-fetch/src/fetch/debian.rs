@@ -296,8 +296,8 @@ mod tests {
 
     #[test]
     fn a_link_into_a_local_archive_becomes_a_file() {
-        let folder = tempfile::tempdir().expect("a folder");
-        let (there, part) = (folder.path().join("pool"), folder.path().join("part"));
+        let directory = tempfile::tempdir().expect("a directory");
+        let (there, part) = (directory.path().join("pool"), directory.path().join("part"));
         fs::write(&there, "bytes").expect("written");
         std::os::unix::fs::symlink(&there, &part).expect("linked");
         own(&part).expect("copied");

@@ -54,7 +54,7 @@ pub enum AttemptError {
         "{0} is on this machine or a private network, which a definition may not access \
          (add a location that you trust to mirrors.tsv or CAIRN_SOURCES)"
     )]
-    Inward(String),
+    PrivateAddress(String),
     /// This program was compiled without the feature `https`.
     #[error("this cairn was built without HTTPS")]
     NoHttps,

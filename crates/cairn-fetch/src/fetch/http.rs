@@ -8,7 +8,7 @@
 
 use super::hosts::{Hosts, MAX_DOWNLOADS};
 use super::proxy::{Proxies, Route};
-use super::public_address::{Inward, Outward, refuse_inward};
+use super::public_address::{PrivateAddress, PublicResolver, refuse_private};
 use super::{AttemptError, OnProgress, Progress, retry_after};
 use crate::snapshot;
 use std::fs::{self, File, OpenOptions};
@@ -41,7 +41,7 @@ pub(super) enum Named {
 
 /// How long anything may take.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Patience {
+pub(super) struct Timeouts {
     /// For a connection, with TLS and a proxy's answer.
     pub connect: Duration,
     /// The longest silence, before an answer or in the middle of it.
@@ -52,9 +52,9 @@ pub(super) struct Patience {
     pub asked: Duration,
 }
 
-impl Default for Patience {
+impl Default for Timeouts {
     fn default() -> Self {
-        Patience {
+        Timeouts {
             connect: Duration::from_secs(10),
             silence: Duration::from_secs(30),
             pause: Duration::from_millis(500),
@@ -70,8 +70,8 @@ pub(super) struct Client {
     outward: Agent,
     hosts: Hosts,
     proxies: Proxies,
-    patience: Patience,
-    is_inward: fn(IpAddr) -> bool,
+    timeouts: Timeouts,
+    is_private_address: fn(IpAddr) -> bool,
     /// The longest answer, in bytes.
     pub limit: u64,
 }
@@ -79,7 +79,7 @@ pub(super) struct Client {
 impl Default for Client {
     fn default() -> Self {
         let environment = Proxies::read(|name| std::env::var(name).ok());
-        Client::new(Patience::default(), environment, super::public_address::is_inward)
+        Client::new(Timeouts::default(), environment, super::public_address::is_private_address)
     }
 }
 
@@ -110,11 +110,15 @@ fn passing(error: AttemptError) -> Failure {
 }
 
 impl Client {
-    pub(super) fn new(patience: Patience, proxies: Proxies, is_inward: fn(IpAddr) -> bool) -> Client {
+    pub(super) fn new(
+        timeouts: Timeouts,
+        proxies: Proxies,
+        is_private_address: fn(IpAddr) -> bool,
+    ) -> Client {
         let config = Agent::config_builder()
-            .timeout_connect(Some(patience.connect))
-            .timeout_per_read(Some(patience.silence))
-            .timeout_per_write(Some(patience.silence))
+            .timeout_connect(Some(timeouts.connect))
+            .timeout_per_read(Some(timeouts.silence))
+            .timeout_per_write(Some(timeouts.silence))
             .http_status_as_error(false)
             .max_idle_connections(MAX_DOWNLOADS)
             .max_idle_connections_per_host(MAX_DOWNLOADS)
@@ -127,11 +131,11 @@ impl Client {
         let config = config.build();
         Client {
             anywhere: Agent::with_parts(config.clone(), Route::default(), DefaultResolver::default()),
-            outward: Agent::with_parts(config, Route::default(), Outward::new(is_inward)),
+            outward: Agent::with_parts(config, Route::default(), PublicResolver::new(is_private_address)),
             hosts: Hosts::default(),
             proxies,
-            patience,
-            is_inward,
+            timeouts,
+            is_private_address,
             limit: MAX_BYTES,
         }
     }
@@ -144,7 +148,7 @@ impl Client {
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
-        let (mut tried, mut pause) = (0, self.patience.pause);
+        let (mut tried, mut pause) = (0, self.timeouts.pause);
         loop {
             let had = size(part);
             let (error, wait) = match self.once(url, named, part, progress) {
@@ -153,7 +157,7 @@ impl Client {
                 Err(Failure::Passing { error, wait }) => (error, wait),
             };
             if size(part) >= had + STEP {
-                (tried, pause) = (0, self.patience.pause);
+                (tried, pause) = (0, self.timeouts.pause);
             }
             tried += if matches!(error, AttemptError::Silent(_)) { 2 } else { 1 };
             let wait = wait.unwrap_or_default().max(pause);
@@ -197,14 +201,14 @@ impl Client {
                 code @ (408 | 429 | 500..=599) => {
                     let asked = response.headers().get("retry-after").and_then(|value| value.to_str().ok());
                     let wait = asked.and_then(|value| retry_after::seconds(value, SystemTime::now()));
-                    if let Some(wait) = wait.filter(|wait| *wait > self.patience.asked) {
+                    if let Some(wait) = wait.filter(|wait| *wait > self.timeouts.asked) {
                         let error = AttemptError::Busy(code, wait);
                         slot.close(&error);
                         return Err(error.into());
                     }
                     let error = status(code, &url, self);
                     if error.is_refusal() {
-                        slot.refused(&error, self.patience.pause, wait);
+                        slot.refused(&error, self.timeouts.pause, wait);
                     }
                     return Err(Failure::Passing { error, wait });
                 }
@@ -228,7 +232,7 @@ impl Client {
             Named::ByUser => &self.anywhere,
             Named::ByDefinition => {
                 // A proxy resolves names itself, so what needs no resolving is looked at here.
-                refuse_inward(&uri, self.is_inward)?;
+                refuse_private(&uri, self.is_private_address)?;
                 &self.outward
             }
         };
@@ -243,14 +247,14 @@ impl Client {
         match error {
             ureq::Error::HostNotFound => AttemptError::Network("no such host".to_owned()).into(),
             ureq::Error::BadUri(_) => AttemptError::Network(error.to_string()).into(),
-            ureq::Error::Other(other) => match other.downcast::<Inward>() {
-                Ok(inward) => AttemptError::Inward(inward.0).into(),
+            ureq::Error::Other(other) => match other.downcast::<PrivateAddress>() {
+                Ok(inward) => AttemptError::PrivateAddress(inward.0).into(),
                 Err(other) => passing(AttemptError::Network(other.to_string())),
             },
             ureq::Error::Timeout(Timeout::Connect | Timeout::Resolve) => {
-                passing(AttemptError::Silent(self.patience.connect))
+                passing(AttemptError::Silent(self.timeouts.connect))
             }
-            ureq::Error::Timeout(_) => passing(AttemptError::Silent(self.patience.silence)),
+            ureq::Error::Timeout(_) => passing(AttemptError::Silent(self.timeouts.silence)),
             error if error.to_string().contains("UnknownIssuer") => AttemptError::UnknownAuthority.into(),
             // The standard library says only by its text that a name exists nowhere.
             ureq::Error::Io(error) if error.to_string().ends_with("Name or service not known") => {
@@ -277,7 +281,7 @@ impl Client {
             let n = match body.read(&mut buffer) {
                 Ok(0) => break,
                 Ok(n) => n,
-                Err(e) if is_timeout(&e) => return Err(passing(AttemptError::Silent(self.patience.silence))),
+                Err(e) if is_timeout(&e) => return Err(passing(AttemptError::Silent(self.timeouts.silence))),
                 Err(_) => return Err(passing(AttemptError::Cut { bytes, total })),
             };
             bytes += n as u64;

@@ -9,7 +9,7 @@
 //!
 //! A location is anything that a definition's `ADD` may name. The second kind is for an
 //! archive that keeps what Debian's mirrors delete, at the state of some day; the third for
-//! a folder that `cairn fetch --all` made. `#` starts a comment line; empty lines are
+//! a directory that `cairn fetch --all` made. `#` starts a comment line; empty lines are
 //! allowed. Snapshot archives are tried last, other places in the file's order.
 //! Hashes are sorted so that a change is one
 //! line. Mirrors are configuration: they never enter a definition digest.
@@ -29,8 +29,8 @@ pub struct Mirrors {
     pub repacked: BTreeMap<Digest, String>,
     /// Bases of archives with Debian's files.
     pub debian: Vec<String>,
-    /// Bases of folders with sources by hash.
-    pub folders: Vec<String>,
+    /// Bases of directories with sources by hash.
+    pub directories: Vec<String>,
 }
 
 /// A line that is none of the three.
@@ -65,7 +65,7 @@ impl Mirrors {
         }
         let list = match what {
             VARIABLE => &mut self.debian,
-            "*" => &mut self.folders,
+            "*" => &mut self.directories,
             hash => self.by_hash.entry(text::hash(hash)?).or_default(),
         };
         list.push(location);
@@ -108,7 +108,7 @@ mod tests {
         );
         let mirrors = Mirrors::parse(&text).expect("a good table");
         assert_eq!(mirrors.locations(&Digest::of(b"x")).collect::<Vec<_>>(), ["https://a.example/x"]);
-        assert_eq!(mirrors.folders, ["https://b.example"]);
+        assert_eq!(mirrors.directories, ["https://b.example"]);
     }
 
     #[test]

@@ -14,20 +14,20 @@ use ureq::unversioned::resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver
 use ureq::unversioned::transport::NextTimeout;
 
 /// Whether an address is of this machine or its own networks.
-pub(super) fn is_inward(address: IpAddr) -> bool {
+pub(super) fn is_private_address(address: IpAddr) -> bool {
     match address {
-        IpAddr::V4(address) => is_inward_v4(address),
+        IpAddr::V4(address) => is_private_address_v4(address),
         IpAddr::V6(address) => {
             let [first, second, ..] = address.segments();
             let local = address.is_loopback() || address.is_unspecified() || address.is_unique_local();
             local
                 || address.is_unicast_link_local()
-                || embedded(address, first, second).is_some_and(is_inward_v4)
+                || embedded(address, first, second).is_some_and(is_private_address_v4)
         }
     }
 }
 
-fn is_inward_v4(address: Ipv4Addr) -> bool {
+fn is_private_address_v4(address: Ipv4Addr) -> bool {
     let [first, second, ..] = address.octets();
     // 100.64.0.0/10 is shared by a provider's customers, and used by private overlays.
     let shared = first == 100 && (64..128).contains(&second);
@@ -48,22 +48,22 @@ fn embedded(address: Ipv6Addr, first: u16, second: u16) -> Option<Ipv4Addr> {
 /// The host that was refused.
 #[derive(Debug, thiserror::Error)]
 #[error("{0} is an address of this machine or a private network")]
-pub(super) struct Inward(pub String);
+pub(super) struct PrivateAddress(pub String);
 
 /// Resolves names, without the addresses that only the user may name.
 #[derive(Debug)]
-pub(super) struct Outward {
+pub(super) struct PublicResolver {
     names: DefaultResolver,
-    is_inward: fn(IpAddr) -> bool,
+    is_private_address: fn(IpAddr) -> bool,
 }
 
-impl Outward {
-    pub(super) fn new(is_inward: fn(IpAddr) -> bool) -> Outward {
-        Outward { names: DefaultResolver::default(), is_inward }
+impl PublicResolver {
+    pub(super) fn new(is_private_address: fn(IpAddr) -> bool) -> PublicResolver {
+        PublicResolver { names: DefaultResolver::default(), is_private_address }
     }
 }
 
-impl Resolver for Outward {
+impl Resolver for PublicResolver {
     fn resolve(
         &self,
         uri: &Uri,
@@ -77,25 +77,26 @@ impl Resolver for Outward {
         let mut kept = self.empty();
         found
             .iter()
-            .filter(|address| !(self.is_inward)(address.ip()))
+            .filter(|address| !(self.is_private_address)(address.ip()))
             .for_each(|address| kept.push(*address));
         if kept.is_empty() {
-            return Err(Error::Other(Box::new(Inward(uri.host().unwrap_or_default().to_owned()))));
+            return Err(Error::Other(Box::new(PrivateAddress(uri.host().unwrap_or_default().to_owned()))));
         }
         Ok(kept)
     }
 }
 
 /// Refuses a host that says by itself where it is: what a proxy is asked for is not resolved here.
-pub(super) fn refuse_inward(uri: &Uri, is_inward: fn(IpAddr) -> bool) -> Result<(), AttemptError> {
+pub(super) fn refuse_private(uri: &Uri, is_private_address: fn(IpAddr) -> bool) -> Result<(), AttemptError> {
     let host = uri.host().unwrap_or_default();
     let bare = host.trim_matches(['[', ']']).trim_end_matches('.');
     let last = bare.rsplit('.').next().unwrap_or_default();
     // `127.1` and `0x7f000001` are addresses, too, to whoever resolves them.
     let is_address = bare.contains(':') || last.starts_with(|c: char| c.is_ascii_digit());
-    let leads_inward = || (bare, 0).to_socket_addrs().is_ok_and(|mut at| at.any(|at| is_inward(at.ip())));
+    let leads_inward =
+        || (bare, 0).to_socket_addrs().is_ok_and(|mut at| at.any(|at| is_private_address(at.ip())));
     if last.eq_ignore_ascii_case("localhost") || (is_address && leads_inward()) {
-        return Err(AttemptError::Inward(host.to_owned()));
+        return Err(AttemptError::PrivateAddress(host.to_owned()));
     }
     Ok(())
 }
@@ -108,7 +109,7 @@ mod tests {
     fn addresses_of_this_machine_and_private_networks_are_known_in_every_spelling() {
         let refused = |host: &str| {
             let uri = format!("http://{host}:8080/x").parse().expect("an address");
-            refuse_inward(&uri, is_inward).is_err()
+            refuse_private(&uri, is_private_address).is_err()
         };
         for host in [
             "localhost",

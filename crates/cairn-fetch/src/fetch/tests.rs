@@ -78,11 +78,11 @@ fn rest(stream: &mut TcpStream, start: usize) {
     let _ = stream.write_all(&BODY[start..]);
 }
 
-/// Runs one fetch in a fresh folder; gives the result and the folder.
+/// Runs one fetch in a fresh directory; gives the result and the directory.
 fn fetch(location: &str, fetcher: &Fetcher) -> (Result<(), FetchError>, tempfile::TempDir) {
-    let folder = tempfile::tempdir().expect("a folder");
-    let result = fetcher.fetch(location, &Digest::of(BODY), &folder.path().join("source"), &mut |_| {});
-    (result, folder)
+    let directory = tempfile::tempdir().expect("a directory");
+    let result = fetcher.fetch(location, &Digest::of(BODY), &directory.path().join("source"), &mut |_| {});
+    (result, directory)
 }
 
 /// Waits for nobody, and takes 127.0.0.1 for a public address, but not 127.0.0.2.
@@ -92,37 +92,37 @@ fn impatient() -> Fetcher {
 
 /// The same, with these variables set.
 fn through(variables: &[(&str, &str)]) -> Fetcher {
-    let patience = http::Patience {
+    let timeouts = http::Timeouts {
         connect: Duration::from_secs(5),
         silence: Duration::from_millis(300),
         pause: Duration::from_millis(1),
         asked: Duration::from_secs(2),
     };
     let value = |name: &str| variables.iter().find(|(n, _)| *n == name).map(|(_, value)| (*value).to_owned());
-    let client = http::Client::new(patience, proxy::Proxies::read(value), |address| {
+    let client = http::Client::new(timeouts, proxy::Proxies::read(value), |address| {
         address == std::net::Ipv4Addr::new(127, 0, 0, 2)
     });
     Fetcher { http: client.into(), ..Fetcher::default() }
 }
 
-fn names(folder: &Path) -> Vec<String> {
-    let entries = fs::read_dir(folder).expect("a folder");
+fn names(directory: &Path) -> Vec<String> {
+    let entries = fs::read_dir(directory).expect("a directory");
     entries.map(|e| e.expect("an entry").file_name().to_string_lossy().into_owned()).collect()
 }
 
 #[test]
 fn a_good_source_arrives_whole_and_alone() {
     let server = serve(|_, _, s| whole(s, BODY));
-    let (result, folder) = fetch(&server.url, &impatient());
+    let (result, directory) = fetch(&server.url, &impatient());
     result.expect("fetched");
-    assert_eq!(names(folder.path()), ["source"]);
-    assert_eq!(fs::read(folder.path().join("source")).expect("read"), BODY);
+    assert_eq!(names(directory.path()), ["source"]);
+    assert_eq!(fs::read(directory.path().join("source")).expect("read"), BODY);
 }
 
 #[test]
 fn a_wrong_hash_leaves_nothing_and_says_expected_got_and_where() {
     let server = serve(|_, _, s| whole(s, b"something else"));
-    let (result, folder) = fetch(&server.url, &impatient());
+    let (result, directory) = fetch(&server.url, &impatient());
     let error = result.expect_err("refused");
     assert!(error.wrong_hash());
     let text = error.to_string();
@@ -130,7 +130,7 @@ fn a_wrong_hash_leaves_nothing_and_says_expected_got_and_where() {
     {
         assert!(text.contains(&part), "{text} lacks {part}");
     }
-    assert!(names(folder.path()).is_empty());
+    assert!(names(directory.path()).is_empty());
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn a_broken_connection_goes_on_where_it_ended() {
         }
         _ => rest(s, start),
     });
-    let (result, _folder) = fetch(&server.url, &impatient());
+    let (result, _directory) = fetch(&server.url, &impatient());
     result.expect("fetched at the second try");
     assert_eq!(*server.ranges.lock().expect("no panic"), [0, 20]);
 }
@@ -151,9 +151,9 @@ fn a_broken_connection_goes_on_where_it_ended() {
 #[test]
 fn bytes_left_by_another_run_are_dropped_when_they_turn_out_wrong() {
     let server = serve(|_, start, s| if start > 0 { rest(s, start) } else { whole(s, BODY) });
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("source.part"), b"not ours").expect("written");
-    let into = folder.path().join("source");
+    let directory = tempfile::tempdir().expect("a directory");
+    fs::write(directory.path().join("source.part"), b"not ours").expect("written");
+    let into = directory.path().join("source");
     impatient().fetch(&server.url, &Digest::of(BODY), &into, &mut |_| {}).expect("fetched anew");
     assert_eq!(fs::read(into).expect("read"), BODY);
 }
@@ -167,7 +167,7 @@ fn a_server_in_trouble_is_asked_again_and_a_missing_file_is_not() {
     fetch(&server.url, &impatient()).0.expect("third time lucky");
 
     let server = serve(|_, _, s| status(s, "404 Not Found"));
-    let (result, _folder) = fetch(&server.url, &impatient());
+    let (result, _directory) = fetch(&server.url, &impatient());
     assert!(result.expect_err("not there").to_string().contains("404"));
     assert_eq!(server.ranges.lock().expect("no panic").len(), 1);
 }
@@ -183,11 +183,11 @@ fn the_mirror_table_serves_what_the_location_has_not() {
 }
 
 #[test]
-fn a_local_folder_is_asked_before_any_server_and_believed_no_more() {
-    let shelf = tempfile::tempdir().expect("a folder");
+fn a_local_directory_is_asked_before_any_server_and_believed_no_more() {
+    let shelf = tempfile::tempdir().expect("a directory");
     fs::write(shelf.path().join("x.tar"), BODY).expect("written");
     let mut fetcher = impatient();
-    fetcher.folders.push(shelf.path().to_owned());
+    fetcher.directories.push(shelf.path().to_owned());
     fetch("https://nowhere.invalid/x.tar", &fetcher).0.expect("found by name");
 
     fs::write(shelf.path().join("x.tar"), b"tampered").expect("written");
@@ -197,7 +197,7 @@ fn a_local_folder_is_asked_before_any_server_and_believed_no_more() {
 
 #[test]
 fn a_location_of_an_unknown_kind_is_named() {
-    let (result, _folder) = fetch("gopher://old/x.tar", &impatient());
+    let (result, _directory) = fetch("gopher://old/x.tar", &impatient());
     assert!(result.expect_err("refused").to_string().contains("gopher://old/x.tar"));
 }
 
@@ -208,7 +208,7 @@ fn a_server_that_falls_silent_is_left_for_the_next_place() {
             s.write_all(format!("HTTP/1.1 200 OK\r\nContent-Length: {}\r\n\r\nab", BODY.len()).as_bytes());
         std::thread::sleep(Duration::from_secs(2));
     });
-    let (result, _folder) = fetch(&silent.url, &impatient());
+    let (result, _directory) = fetch(&silent.url, &impatient());
     assert!(result.expect_err("given up").to_string().contains("no answer for"));
 
     let there =
@@ -230,7 +230,7 @@ fn a_busy_server_gets_the_pause_that_it_asks_for_and_not_an_hour() {
     let begun = std::time::Instant::now();
     fetch(&busy(1).url, &impatient()).0.expect("fetched after the pause");
     assert!(begun.elapsed() >= Duration::from_secs(1));
-    let (result, _folder) = fetch(&busy(3600).url, &impatient());
+    let (result, _directory) = fetch(&busy(3600).url, &impatient());
     assert!(result.expect_err("too long").to_string().contains("try again in 3600 seconds"));
 }
 
@@ -239,9 +239,9 @@ fn a_download_that_was_whole_before_its_end_was_noticed_is_not_repeated() {
     let server = serve(|_, _, s| {
         status(s, &format!("416 Range Not Satisfiable\r\nContent-Range: bytes */{}", BODY.len()));
     });
-    let folder = tempfile::tempdir().expect("a folder");
-    fs::write(folder.path().join("source.part"), BODY).expect("written");
-    let into = folder.path().join("source");
+    let directory = tempfile::tempdir().expect("a directory");
+    fs::write(directory.path().join("source.part"), BODY).expect("written");
+    let into = directory.path().join("source");
     impatient().fetch(&server.url, &Digest::of(BODY), &into, &mut |_| {}).expect("taken as it is");
     assert_eq!(*server.ranges.lock().expect("no panic"), [BODY.len()]);
 }
@@ -271,7 +271,7 @@ fn a_proxy_is_asked_for_the_whole_address_and_needs_no_tunnel() {
 
     let refuses = serve(|_, _, s| status(s, "403 Forbidden"));
     let at = refuses.url.trim_end_matches("/x.tar");
-    let (result, _folder) = fetch("http://deb.example/x.tar", &through(&[("http_proxy", at)]));
+    let (result, _directory) = fetch("http://deb.example/x.tar", &through(&[("http_proxy", at)]));
     let text = result.expect_err("refused").to_string();
     assert!(text.contains("403 Forbidden (through the proxy 127.0.0.1:"), "{text}");
 }
@@ -308,7 +308,7 @@ fn a_definition_leads_to_no_private_address_not_even_by_a_redirect() {
     let to = private.url.clone();
     let public = serve(move |_, _, s| status(s, &format!("302 Found\r\nLocation: {to}")));
     for location in [&private.url, &public.url, "http://localhost:1/x.tar"] {
-        let (result, _folder) = fetch(location, &impatient());
+        let (result, _directory) = fetch(location, &impatient());
         let text = result.expect_err("refused").to_string();
         assert!(text.contains("private network"), "{text}");
     }
@@ -335,12 +335,12 @@ fn a_source_that_debians_mirrors_deleted_comes_from_an_archive_that_keeps_it() {
 }
 
 #[test]
-fn a_published_folder_has_every_source_by_its_hash() {
+fn a_published_directory_has_every_source_by_its_hash() {
     let hex = Digest::of(BODY).hex();
     let shelf = serve(|_, _, s| whole(s, BODY));
     let base = shelf.url.trim_end_matches("/x.tar").to_owned();
     let mut fetcher = impatient();
-    fetcher.folders.push(PathBuf::from(&base));
+    fetcher.directories.push(PathBuf::from(&base));
     fetch("https://nowhere.invalid/x.tar", &fetcher).0.expect("found by its address");
     let mut fetcher = impatient();
     let gone = serve(|_, _, s| status(s, "404 Not Found"));

@@ -1,6 +1,6 @@
 //! Downloading a publisher's bundle of roots, signatures and snapshots. `cairn-trust` judges it.
 
-use super::registry::{PREFIX, Repository};
+use super::registry::{PREFIX, RegistryClient};
 use crate::fetch::{self, AttemptError};
 use cairn_core::digest::Digest;
 use cairn_core::index::Descriptor;
@@ -51,7 +51,7 @@ pub fn download(
 
 fn from_registry(store: &Store, url: &str) -> Result<Vec<u8>, String> {
     let place = format!("{PREFIX}{url}/cairn-evidence");
-    let repository = Repository::at(&place).ok_or("use skopeo login")?;
+    let repository = RegistryClient::at(&place).ok_or("use skopeo login")?;
     let manifest = repository.manifest("latest")?;
     let layer = only_layer(&manifest).ok_or("cairn-evidence is not what cairn push writes")?;
     let copy = repository.copy(store, &Digest::of(&manifest))?;

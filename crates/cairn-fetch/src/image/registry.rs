@@ -8,18 +8,18 @@ use cairn_core::url::split_scheme;
 /// In front of the URL of a repository, this makes a place of it for [`super::pull`].
 pub const PREFIX: &str = "registry+";
 
-pub struct Repository<'a> {
+pub struct RegistryClient<'a> {
     /// `HOST/PATH`.
     name: &'a str,
     skopeo: Skopeo,
 }
 
-impl<'a> Repository<'a> {
+impl<'a> RegistryClient<'a> {
     /// A URL with a login is for a web server: skopeo has its own logins, and would show this one in errors.
-    pub fn at(place: &'a str) -> Option<Repository<'a>> {
+    pub fn at(place: &'a str) -> Option<RegistryClient<'a>> {
         match split_scheme(place.strip_prefix(PREFIX)?) {
             (Some(scheme), name) if !name.contains('@') => {
-                Some(Repository { name, skopeo: Skopeo { https: scheme != "http" } })
+                Some(RegistryClient { name, skopeo: Skopeo { https: scheme != "http" } })
             }
             _ => None,
         }

@@ -90,7 +90,7 @@ impl Seen<'_> {
             return;
         }
         let path = &entry.path;
-        if MANUALS.iter().any(|folder| path.starts_with(folder)) {
+        if MANUALS.iter().any(|directory| path.starts_with(directory)) {
             self.manuals.add(path);
         } else if path.ends_with(b".la") {
             self.libtool.add(path);

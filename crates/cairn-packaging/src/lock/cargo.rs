@@ -47,7 +47,7 @@ impl CargoLock {
                 continue;
             };
             if !source.starts_with("registry+") && !source.starts_with("sparse+") {
-                return Err(Error::Elsewhere(format!("{name} ({source})")));
+                return Err(Error::NotInRegistry(format!("{name} ({source})")));
             }
             if source != DEFAULT_SOURCE {
                 lock.remarks.push(format!(

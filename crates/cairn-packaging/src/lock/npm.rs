@@ -118,7 +118,7 @@ impl Module {
         let (name, version) =
             version.strip_prefix("npm:").and_then(|real| real.rsplit_once('@')).unwrap_or((name, version));
         if version.contains(':') {
-            return Err(Error::Elsewhere(format!("{name} ({version})")));
+            return Err(Error::NotInRegistry(format!("{name} ({version})")));
         }
         let file = format!("{}-{version}.tgz", name.rsplit('/').next().unwrap_or(name));
         // npm can be told to leave the registry's URLs out.
@@ -126,7 +126,7 @@ impl Module {
             && resolved.contains(&file)
             && !resolved.contains("/releases/download/");
         if !resolved.is_empty() && !is_registry {
-            return Err(Error::Elsewhere(format!("{name} ({resolved})")));
+            return Err(Error::NotInRegistry(format!("{name} ({resolved})")));
         }
         let hash = |prefix: &str| {
             let encoded = integrity.split(' ').find_map(|hash| hash.strip_prefix(prefix))?;

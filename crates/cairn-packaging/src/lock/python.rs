@@ -111,7 +111,7 @@ impl PythonLock {
         let listed: BTreeMap<_, _> = listed.map(|(name, files)| (normal(name), files)).collect();
         for package in lock.packages.iter_mut().filter(|package| !package.is_own()) {
             if let Some(place) = package.other_place() {
-                return Err(Error::Elsewhere(format!("{} ({place})", package.name)));
+                return Err(Error::NotInRegistry(format!("{} ({place})", package.name)));
             }
             if let Some(files) = listed.get(&normal(&package.name)) {
                 package.files.extend_from_slice(files);

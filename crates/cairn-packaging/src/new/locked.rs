@@ -12,7 +12,7 @@
 //! COPY --from=fetch . /
 //! ```
 
-use crate::Context;
+use crate::Packager;
 use crate::lock::{self, Hash, Lock, Locked, Options};
 use cairn_build::steps::Key;
 use cairn_core::digest::Digest;
@@ -32,8 +32,8 @@ pub struct List {
     pub recipe: String,
     pub test: String,
     pub count: usize,
-    /// The folder of the image that has them all.
-    pub folder: &'static str,
+    /// The directory of the image that has them all.
+    pub directory: &'static str,
 }
 
 /// What the first line of a list says.
@@ -51,54 +51,60 @@ pub fn heading(package: &Package) -> Option<&str> {
 }
 
 /// Makes the definition of `name` from a lock file.
-pub fn list(context: &Context<'_>, name: &Name, file: &Path, omit_dev: bool) -> Result<List> {
+pub fn list(packager: &Packager<'_>, name: &Name, file: &Path, omit_dev: bool) -> Result<List> {
     let kind = file.file_name().unwrap_or_default().to_string_lossy();
     if let Some(command) = lock::conversion(&kind) {
         return Err(Failure::usage(format!("{kind} is not a lock file that cairn reads")).hint(command));
     }
     let text = fs::read_to_string(file).map_err(doing(format!("read {}", file.display())))?;
-    from_text(context, name, &visible_line(&*kind), &text, omit_dev)
+    from_text(packager, name, &visible_line(&*kind), &text, omit_dev)
 }
 
 /// The same from the text of a file called `kind`. Where that has no SHA-256, files are downloaded.
-pub fn from_text(context: &Context<'_>, name: &Name, kind: &str, text: &str, omit_dev: bool) -> Result<List> {
+pub fn from_text(
+    packager: &Packager<'_>,
+    name: &Name,
+    kind: &str,
+    text: &str,
+    omit_dev: bool,
+) -> Result<List> {
     let lock =
         lock::read(text, Options { project: name.base(), omit_dev }).map_err(doing(format!("use {kind}")))?;
-    lock.remarks.iter().for_each(|remark| context.report.note(&format!("{name}: {}", visible_line(remark))));
-    let in_tree = context.tree.packages.values().flat_map(|package| &package.needs.sources);
+    lock.remarks.iter().for_each(|remark| packager.report.note(&format!("{name}: {}", visible_line(remark))));
+    let in_tree = packager.tree.packages.values().flat_map(|package| &package.needs.sources);
     let in_tree: BTreeMap<&SourceUrl, Digest> =
         in_tree.map(|(digest, source)| (&source.url, *digest)).collect();
     let sources = parallel::map(&lock.files, MAX_DOWNLOADS, |locked| {
         let url: SourceUrl = locked.location.parse().map_err(|expected| {
             Failure::failed(format!("{:?} is not a source: expected {expected}", locked.location))
         })?;
-        let digest = sha256(context, locked, in_tree.get(&url).copied())?;
+        let digest = sha256(packager, locked, in_tree.get(&url).copied())?;
         Ok((locked.location.clone(), (url, digest)))
     });
     let sources = sources.into_iter().collect::<Result<BTreeMap<_, _>>>()?;
-    let folder = sources.values().next().map_or("/", |(url, _)| top_folder(url));
+    let directory = sources.values().next().map_or("/", |(url, _)| top_directory(url));
     Ok(List {
         recipe: recipe(name, kind, omit_dev, &lock, &sources),
         test: test(name),
         count: sources.len(),
-        folder,
+        directory,
     })
 }
 
 /// Brings a file of a lock file into the store, and returns its hash.
-pub fn download(context: &Context<'_>, locked: &Locked) -> Result<Digest> {
+pub fn download(packager: &Packager<'_>, locked: &Locked) -> Result<Digest> {
     let location = &locked.location;
     location
         .parse::<SourceUrl>()
         .map_err(|expected| Failure::failed(format!("{location:?} is not a source: expected {expected}")))?;
-    let digest = sha256(context, locked, None)?;
-    context.download(location, &[], &digest)?;
+    let digest = sha256(packager, locked, None)?;
+    packager.download(location, &[], &digest)?;
     Ok(digest)
 }
 
 /// The SHA-256 of the file that the lock file means. `likely` is what a definition has for the same location.
-fn sha256(context: &Context<'_>, locked: &Locked, likely: Option<Digest>) -> Result<Digest> {
-    let (store, location) = (context.store, &locked.location);
+fn sha256(packager: &Packager<'_>, locked: &Locked, likely: Option<Digest>) -> Result<Digest> {
+    let (store, location) = (packager.store, &locked.location);
     let mut key = Key::new("locked file");
     match &locked.hash {
         Hash::Sha256(digest) => return Ok(*digest),
@@ -110,8 +116,8 @@ fn sha256(context: &Context<'_>, locked: &Locked, likely: Option<Digest>) -> Res
     if let Some(digest) = likely.into_iter().chain(earlier()).find_map(checked) {
         return Ok(digest);
     }
-    context.report.note(location);
-    let digest = checked(context.download_unhashed(location)?)
+    packager.report.note(location);
+    let digest = checked(packager.download_unhashed(location)?)
         .ok_or_else(|| Failure::failed(format!("{location} is not the file that the lock file names")))?;
     store.put_step(&key, digest.to_string().as_bytes()).map_err(doing("write to the store"))?;
     Ok(digest)
@@ -146,12 +152,12 @@ fn recipe(
         }
     }
     for (location, (url, digest)) in sources {
-        let _ = writeln!(text, "ADD --checksum={digest} {location} {}", folder(url));
+        let _ = writeln!(text, "ADD --checksum={digest} {location} {}", directory(url));
     }
     text + "FROM meta AS package\nCOPY --from=fetch . /\n"
 }
 
-fn top_folder(url: &SourceUrl) -> &'static str {
+fn top_directory(url: &SourceUrl) -> &'static str {
     match url {
         SourceUrl::Registry { registry: Registry::Crates, .. } => "/crates",
         SourceUrl::Registry { registry: Registry::Npm, .. } => "/npm",
@@ -160,8 +166,8 @@ fn top_folder(url: &SourceUrl) -> &'static str {
 }
 
 /// Where a file lies in the image. npm's packages may have one name in two scopes.
-fn folder(url: &SourceUrl) -> String {
-    let top = top_folder(url);
+fn directory(url: &SourceUrl) -> String {
+    let top = top_directory(url);
     if let SourceUrl::Registry { registry: Registry::Npm, path } = url
         && let Some((scope, _)) = path.split_once('/')
         && scope.starts_with('@')

@@ -54,7 +54,7 @@ impl Draft<'_> {
             None => "# The licence could not be detected: replace NOASSERTION.\n",
         };
         let (build, install) = self.steps();
-        let strip = if self.looked.in_folder { " --strip-components=1" } else { "" };
+        let strip = if self.looked.in_directory { " --strip-components=1" } else { "" };
         let benched = has(BENCH);
         let base = match benched {
             true => format!("FROM {BENCH} AS base\n{}", self.tools(has)),
@@ -167,8 +167,12 @@ mod tests {
     use cairn_core::containerfile::parse;
 
     fn draft(system: System, url: &str) -> (String, String) {
-        let looked =
-            Project { system, in_folder: true, licence_file: Some("COPYING".into()), licence: Some("MIT") };
+        let looked = Project {
+            system,
+            in_directory: true,
+            licence_file: Some("COPYING".into()),
+            licence: Some("MIT"),
+        };
         let name = "core/x".parse().expect("a name");
         let draft = Draft { name: &name, version: "1.2", url, checksum: Digest::of(b""), looked: &looked };
         let has = |name: &str| {

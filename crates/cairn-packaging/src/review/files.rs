@@ -1,7 +1,7 @@
 //! A package's files beside those of a definition that the reviewer has signed. That definition's hashes decide
 //! what has changed; git only supplies the old texts.
 
-use super::Report;
+use super::ReviewWriter;
 use super::history::{earlier, sources_of};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -16,7 +16,7 @@ use std::path::Path;
 /// Shows each file that differs from `old`, the text of an earlier definition digest: as a diff if git has the
 /// old version, otherwise whole. With an empty `old` that is every file. Gives the sources of `old`.
 pub fn show(
-    out: Report<'_>,
+    out: ReviewWriter<'_>,
     store: &Store,
     root: &Path,
     package: &Package,
@@ -96,7 +96,7 @@ fn read(root: &Path, path: &str, hash: Digest) -> Result<Vec<u8>> {
     }
 }
 
-fn compare(out: Report<'_>, store: &Store, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<()> {
+fn compare(out: ReviewWriter<'_>, store: &Store, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<()> {
     if !is_text(new) {
         out.text(&format!("BINARY {path}, {} bytes, {}\n", new.len(), Digest::of(new)));
         // One control character must not hide a script. It is shown escaped.

@@ -1,4 +1,4 @@
-//! What git knows of a package's folder.
+//! What git knows of a package's directory.
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
@@ -10,11 +10,11 @@ use cairn_fetch::program;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// One package's folder through time.
+/// One package's directory through time.
 pub struct History {
     root: PathBuf,
     name: Name,
-    folder: String,
+    directory: String,
 }
 
 impl History {
@@ -22,7 +22,7 @@ impl History {
         History {
             root: root.to_owned(),
             name: package.name.clone(),
-            folder: package.path_of(".").trim_end_matches("/.").to_owned(),
+            directory: package.path_of(".").trim_end_matches("/.").to_owned(),
         }
     }
 
@@ -36,7 +36,7 @@ impl History {
     }
 
     /// The newest commit of `digests/GROUP.txt` in which the package had a digest and
-    /// another folder than now. `None` without such a commit, or without git.
+    /// another directory than now. `None` without such a commit, or without git.
     pub fn recorded_before(&self) -> Option<String> {
         let file = format!("digests/{}.txt", self.name.group());
         let commits = self.git().text(&["log", "--format=%H", "--", &file]).ok()?;
@@ -50,12 +50,13 @@ impl History {
             .map(str::to_owned)
     }
 
-    /// The difference of the folder as it lies here, files that git does not know included.
+    /// The difference of the directory as it lies here, files that git does not know included.
     pub fn changes(&self, base: &str) -> Result<String> {
-        let difference = ["diff", "--no-color", "--no-ext-diff", "--no-textconv", base, "--", &self.folder];
+        let difference =
+            ["diff", "--no-color", "--no-ext-diff", "--no-textconv", base, "--", &self.directory];
         let mut shown = self.git().text(&difference)?;
         let unknown =
-            self.git().text(&["ls-files", "-z", "--others", "--exclude-standard", "--", &self.folder])?;
+            self.git().text(&["ls-files", "-z", "--others", "--exclude-standard", "--", &self.directory])?;
         for path in unknown.split('\0').filter(|path| !path.is_empty()) {
             let mut git = self.git().command(&["diff", "--no-color", "--no-index", "--", "/dev/null", path]);
             shown.extend(program::differences(&mut git)?);
@@ -65,9 +66,9 @@ impl History {
 
     /// The sources that the definition named at `base`.
     pub fn sources(&self, base: &str) -> Result<BTreeMap<Digest, Source>> {
-        let path = format!("{}/{RECIPE}", self.folder);
+        let path = format!("{}/{RECIPE}", self.directory);
         match self.git().text(&["show", &format!("{base}:./{path}")]) {
-            Ok(recipe) if self.folder != "." => sources_of(&path, &recipe),
+            Ok(recipe) if self.directory != "." => sources_of(&path, &recipe),
             _ => Ok(BTreeMap::new()),
         }
     }
@@ -88,7 +89,7 @@ impl History {
 
     /// `None` if git cannot tell.
     fn has_changed_since(&self, commit: &str) -> Option<bool> {
-        let mut git = self.git().command(&["diff", "--quiet", commit, "--", &self.folder]);
+        let mut git = self.git().command(&["diff", "--quiet", commit, "--", &self.directory]);
         Some(program::differences(&mut git).ok()?.is_some())
     }
 

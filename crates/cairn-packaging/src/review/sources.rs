@@ -1,6 +1,6 @@
 //! Source archives side by side.
 
-use super::Report;
+use super::ReviewWriter;
 use super::archive::{self, Item, MAX_SHOWN};
 use cairn_build::Sources;
 use cairn_core::digest::Digest;
@@ -15,7 +15,7 @@ type List = BTreeMap<Digest, Source>;
 type Items = BTreeMap<String, Item>;
 
 /// Every source of now, beside what it was.
-pub fn show(out: Report<'_>, store: &Store, fetch: &dyn Sources, old: &List, new: &List) -> Result<()> {
+pub fn show(out: ReviewWriter<'_>, store: &Store, fetch: &dyn Sources, old: &List, new: &List) -> Result<()> {
     let mut gone: List =
         old.iter().filter(|(digest, _)| !new.contains_key(*digest)).map(|(d, s)| (*d, s.clone())).collect();
     for (digest, source) in new {
@@ -71,7 +71,7 @@ fn file(store: &Store, digest: &Digest) -> Result<fs::File> {
     store.open_source(digest).map_err(doing("open a source"))
 }
 
-fn compare(out: Report<'_>, store: &Store, old: &Opened, new: &Opened) -> Result<()> {
+fn compare(out: ReviewWriter<'_>, store: &Store, old: &Opened, new: &Opened) -> Result<()> {
     let changed: Vec<&String> =
         new.items.iter().filter(|(path, item)| old.items.get(*path) != Some(item)).map(|(p, _)| p).collect();
     let removed: Vec<&String> = old.items.keys().filter(|path| !new.items.contains_key(*path)).collect();
@@ -99,14 +99,20 @@ fn compare(out: Report<'_>, store: &Store, old: &Opened, new: &Opened) -> Result
 }
 
 /// What nobody can read, first.
-fn binaries<'a>(out: Report<'_>, items: impl Iterator<Item = (&'a String, &'a Item)>) {
+fn binaries<'a>(out: ReviewWriter<'_>, items: impl Iterator<Item = (&'a String, &'a Item)>) {
     for (path, item) in items.filter(|(_, item)| item.binary) {
         out.text(&format!("BINARY {path}, {} bytes, {}\n", item.bytes, item.digest));
     }
 }
 
 /// `diff -u` of the texts, through files that are named by number.
-fn differences(out: Report<'_>, store: &Store, old: &Opened, new: &Opened, paths: &[&str]) -> Result<()> {
+fn differences(
+    out: ReviewWriter<'_>,
+    store: &Store,
+    old: &Opened,
+    new: &Opened,
+    paths: &[&str],
+) -> Result<()> {
     let directory = store.tmp_dir().map_err(doing("make a directory"))?;
     let copy = |side: &str, number: usize| directory.path().join(format!("{side}-{number}"));
     let numbers: BTreeMap<&str, usize> = paths.iter().copied().zip(0..).collect();

@@ -3,7 +3,7 @@
 use super::Proposal;
 use super::commit::{self, Builder};
 use super::plan::{Plan, plan};
-use crate::Context;
+use crate::Packager;
 use cairn_core::failure::{Result, doing};
 use cairn_core::parallel;
 use cairn_core::tree::Tree;
@@ -17,7 +17,7 @@ pub enum Mode<'a> {
 
 /// Calls `outcome` for each proposal that was carried out or has failed.
 pub fn all(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     proposals: &[Proposal],
     mode: &Mode<'_>,
     mut outcome: impl FnMut(&Proposal, Result<Plan>),
@@ -30,38 +30,38 @@ pub fn all(
         Mode::Write => proposals.sort_by_key(|one| (&one.package, one.is_fix)),
         Mode::Commit(_) => proposals.sort_by_cached_key(|one| {
             let users =
-                commit::affected(context.tree, [one.package.clone()].into()).map_or(0, |all| all.len());
+                commit::affected(packager.tree, [one.package.clone()].into()).map_or(0, |all| all.len());
             (users, &one.package, one.is_fix)
         }),
     }
     let mut changed = None;
     for proposal in proposals {
-        let context = Context { tree: changed.as_ref().unwrap_or(context.tree), ..*context };
-        let Some(result) = one(&context, proposal, mode).transpose() else { continue };
+        let packager = Packager { tree: changed.as_ref().unwrap_or(packager.tree), ..*packager };
+        let Some(result) = one(&packager, proposal, mode).transpose() else { continue };
         if result.is_ok() && !matches!(mode, Mode::Show) {
             changed =
-                Some(Tree::load(&context.root.join("packages")).map_err(doing("read the changed tree"))?);
+                Some(Tree::load(&packager.root.join("packages")).map_err(doing("read the changed tree"))?);
         }
         outcome(proposal, result);
     }
     Ok(())
 }
 
-fn one(context: &Context<'_>, proposal: &Proposal, mode: &Mode<'_>) -> Result<Option<Plan>> {
-    let plan = plan(context, proposal, matches!(mode, Mode::Show))?;
+fn one(packager: &Packager<'_>, proposal: &Proposal, mode: &Mode<'_>) -> Result<Option<Plan>> {
+    let plan = plan(packager, proposal, matches!(mode, Mode::Show))?;
     let Some(edit) = plan.edits.first() else { return Ok(None) };
     if matches!(mode, Mode::Show) {
         return Ok(Some(plan));
     }
-    context.report.note(&format!("Updating {} to {}", edit.package, edit.to));
+    packager.report.note(&format!("Updating {} to {}", edit.package, edit.to));
     // An index also lists files that the mirrors no longer have.
     let downloads = parallel::map(&plan.replacements, MAX_DOWNLOADS, |one| {
-        context.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
+        packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
     });
     downloads.into_iter().collect::<Result<()>>()?;
     match mode {
-        Mode::Commit(builder) => builder.commit(context, proposal, &plan)?,
-        _ => commit::write(context.root, &plan.files)?,
+        Mode::Commit(builder) => builder.commit(packager, proposal, &plan)?,
+        _ => commit::write(packager.root, &plan.files)?,
     }
     Ok(Some(plan))
 }

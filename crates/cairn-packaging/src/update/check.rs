@@ -2,7 +2,7 @@
 
 use super::upstream::{self, Origin, Upstream};
 use super::{Newer, Proposal, Release, debian, edit, registry};
-use crate::Context;
+use crate::Packager;
 use crate::version::is_pinned;
 use crate::version::translate;
 use cairn_core::failure::{Failure, Result};
@@ -11,7 +11,7 @@ use cairn_core::plan::Registry;
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Package};
 use cairn_fetch::fetch::debian::VARIABLE;
-use cairn_fetch::index::{Index, Listed, Query};
+use cairn_fetch::index::{Listed, Query, SourceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Questions to registries at once.
@@ -48,24 +48,24 @@ pub struct Unchecked {
 type Answer = std::result::Result<Newer, Unchecked>;
 
 /// Checks these packages. A name may be that of a definition that cannot be read.
-pub fn survey(context: &Context<'_>, names: &[Name], options: Options) -> Survey {
+pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options) -> Survey {
     let mut survey = Survey { total: names.len(), ..Survey::default() };
     let mut packages = Vec::new();
     for name in names {
-        let (reason, detail) = match context.tree.packages.get(name) {
+        let (reason, detail) = match packager.tree.packages.get(name) {
             None => ("unreadable definition", format!("cairn lint {name}")),
             Some(package) if !options.named && is_frozen(package) => {
                 ("pinned", "name it to check it".to_owned())
             }
             Some(package) => {
-                packages.push((package, upstream::of(package, &context.fetcher.mirrors)));
+                packages.push((package, upstream::of(package, &packager.fetcher.mirrors)));
                 continue;
             }
         };
         survey.unchecked.insert(name.clone(), Unchecked { reason, detail });
     }
     let all = || packages.iter().flat_map(|(_, upstreams)| upstreams);
-    let index = open_index(context, all()).map_err(|failure| survey.failure = Some(failure)).ok();
+    let index = open_index(packager, all()).map_err(|failure| survey.failure = Some(failure)).ok();
     let leaders =
         packages.iter().filter(|(package, _)| !is_pinned(&package.name)).flat_map(|(_, upstreams)| upstreams);
     let led: BTreeSet<_> = leaders.filter(|one| one.is_main).map(Upstream::key).collect();
@@ -75,7 +75,7 @@ pub fn survey(context: &Context<'_>, names: &[Name], options: Options) -> Survey
             .iter()
             .filter(|one| one.is_main || is_pinned(&package.name) || !led.contains(&one.key()))
             .collect();
-        let answers = look_up(context, index.as_ref(), package, &own);
+        let answers = look_up(packager, index.as_ref(), package, &own);
         survey.add(package, own.iter().copied().zip(answers), options);
         for one in own {
             if let Some(upload) = index.as_ref().and_then(|index| debian::unused_patches(index, one)) {
@@ -97,26 +97,29 @@ fn is_frozen(package: &Package) -> bool {
         && (package.name.group() == "bootstrap" || package.name.base() == "linux-headers")
 }
 
-fn open_index<'a>(context: &Context<'_>, upstreams: impl Iterator<Item = &'a Upstream>) -> Result<Index> {
+fn open_index<'a>(
+    packager: &Packager<'_>,
+    upstreams: impl Iterator<Item = &'a Upstream>,
+) -> Result<SourceIndex> {
     let paths = upstreams.flat_map(|one| &one.files).filter_map(|file| file.pool.as_ref());
-    Index::open(context.store, &Query::for_files(paths), context.report)
+    SourceIndex::open(packager.store, &Query::for_files(paths), packager.report)
 }
 
 fn look_up(
-    context: &Context<'_>,
-    index: Option<&Index>,
+    packager: &Packager<'_>,
+    index: Option<&SourceIndex>,
     package: &Package,
     upstreams: &[&Upstream],
 ) -> Vec<Answer> {
     let no_answer = |failure: Failure| Unchecked { reason: NO_ANSWER, detail: failure.line() };
     if upstreams.len() > SHOWN && upstreams.iter().any(|one| matches!(one.origin, Origin::Registry(_))) {
-        context.report.note(&format!("Looking up the {} sources of {}", upstreams.len(), package.name));
+        packager.report.note(&format!("Looking up the {} sources of {}", upstreams.len(), package.name));
     }
     if upstreams.len() > 1
         && upstream::is_list(package)
         && upstreams.iter().all(|one| one.origin == Origin::Registry(Registry::Crates))
     {
-        return match registry::compatible_crates(context, upstreams) {
+        return match registry::compatible_crates(packager, upstreams) {
             Ok(all) => all.into_iter().map(Ok).collect(),
             Err(failure) => vec![Err(no_answer(failure))],
         };
@@ -125,7 +128,7 @@ fn look_up(
         let answer = match one.origin {
             Origin::Unknown => Err("in no known index"),
             Origin::Registry(Registry::Tree) => Err("built from this repository"),
-            Origin::Registry(registry) => return registry::newer(context, registry, one).map_err(no_answer),
+            Origin::Registry(registry) => return registry::newer(packager, registry, one).map_err(no_answer),
             Origin::Debian | Origin::DebianBinary => {
                 index.ok_or("no index of Debian").and_then(|index| debian::newer(index, one))
             }
@@ -227,12 +230,12 @@ fn abridged(mut items: Vec<String>, shown: usize) -> String {
 
 /// Proposes the version that the user named, for the package or for one of its sources. It may be an older one.
 pub fn named(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     package: &Package,
     source: Option<&str>,
     version: &str,
 ) -> Result<Survey> {
-    let all = upstream::of(package, &context.fetcher.mirrors);
+    let all = upstream::of(package, &packager.fetcher.mirrors);
     let one =
         all.iter().find(|one| source.map_or(one.is_main, |name| one.name == name)).ok_or_else(|| {
             let names: Vec<&str> = all.iter().map(|one| one.name.as_str()).collect();
@@ -244,8 +247,8 @@ pub fn named(
                 })
         })?;
     let needs_debian = one.files.iter().any(|file| file.url.starts_with(VARIABLE));
-    let index = open_index(context, [one].into_iter())
-        .or_else(|failure| if needs_debian { Err(failure) } else { Ok(Index::default()) })?;
+    let index = open_index(packager, [one].into_iter())
+        .or_else(|failure| if needs_debian { Err(failure) } else { Ok(SourceIndex::default()) })?;
     let uploads = debian::uploads(&index, one);
     let own = edit::version(&package.recipe.text).filter(|_| one.is_main).unwrap_or(&one.version);
     let is_meant = |upload: &&&Listed| {

@@ -4,7 +4,7 @@
 
 use super::plan::Plan;
 use super::{Proposal, cves};
-use crate::Context;
+use crate::Packager;
 use cairn_build::{Engine, Options, Sources};
 use cairn_core::atomic::write_whole;
 use cairn_core::digests::{Digests, Entry, version_field};
@@ -56,8 +56,8 @@ pub(super) fn write(root: &Path, files: &BTreeMap<String, String>) -> Result<()>
 }
 
 impl Builder<'_> {
-    pub(super) fn commit(&self, context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> Result<()> {
-        let (root, copy) = (context.root, context.scratch()?);
+    pub(super) fn commit(&self, packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Result<()> {
+        let (root, copy) = (packager.root, packager.scratch()?);
         let head = Git::Clone(root).text(&["rev-parse", "HEAD"])?;
         let parts = ["packages", "digests"].map(|name| root.join(name));
         program::run(
@@ -72,7 +72,7 @@ impl Builder<'_> {
         }
         let checks =
             format!("Rebuilt {}; {} passed.\n", count(rebuilt.len(), "package"), count(tests, "test"));
-        let message = message(context, proposal, plan) + &checks;
+        let message = message(packager, proposal, plan) + &checks;
         require_clean(root)?;
         if Git::Clone(root).text(&["rev-parse", "HEAD"])? != head {
             return Err(Failure::failed("another commit was made during the build"));
@@ -127,8 +127,8 @@ impl Builder<'_> {
     }
 }
 
-fn message(context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> String {
-    let (first, cves) = (&plan.edits[0], cves::of(context, proposal, plan));
+fn message(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> String {
+    let (first, cves) = (&plan.edits[0], cves::of(packager, proposal, plan));
     let what = match first.to.split(',').count() {
         1 => format!("to {}", first.to),
         sources => count(sources, "source"),

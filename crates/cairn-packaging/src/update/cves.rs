@@ -3,7 +3,7 @@
 use super::plan::Plan;
 use super::upstream::Upstream;
 use super::{Proposal, Release};
-use crate::Context;
+use crate::Packager;
 use crate::archive::{self, Limits};
 use crate::fixes::Fixes;
 use cairn_core::digest::Digest;
@@ -25,17 +25,17 @@ pub struct Cves {
     pub is_incomplete: bool,
 }
 
-pub fn of(context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
+pub fn of(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
     let mut cves = Cves::default();
     for (upstream, release) in &proposal.moves {
-        cves.is_incomplete |= cves.add_debian(context, upstream, release, &plan.edits[0].text).is_err();
+        cves.is_incomplete |= cves.add_debian(packager, upstream, release, &plan.edits[0].text).is_err();
         for old in &upstream.files {
             let Some(replacement) = plan.replacements.iter().find(|one| one.old == old.checksum) else {
                 continue;
             };
             let added = || -> Result<_> {
-                let new = in_notes(context, &replacement.new.url, &replacement.new.checksum)?;
-                Ok(if new.is_empty() { new } else { &new - &in_notes(context, &old.url, &old.checksum)? })
+                let new = in_notes(packager, &replacement.new.url, &replacement.new.checksum)?;
+                Ok(if new.is_empty() { new } else { &new - &in_notes(packager, &old.url, &old.checksum)? })
             };
             match added() {
                 Ok(added) => cves.fixed.extend(added),
@@ -50,7 +50,7 @@ pub fn of(context: &Context<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
 impl Cves {
     fn add_debian(
         &mut self,
-        context: &Context<'_>,
+        packager: &Packager<'_>,
         upstream: &Upstream,
         release: &Release,
         definition: &str,
@@ -61,7 +61,7 @@ impl Cves {
         };
         let path = upload.path(file);
         let archive =
-            context.download(&spelled(&path), &[context.snapshot(upload.date, &path)], &file.digest)?;
+            packager.download(&spelled(&path), &[packager.snapshot(upload.date, &path)], &file.digest)?;
         let Some(fixes) = Fixes::read(archive).map_err(doing(format!("read {path}")))? else { return Ok(()) };
         self.fixed.extend(fixes.fixed_since(|version| match &upstream.revision {
             Some(current) => compare(version, current).is_le(),
@@ -73,9 +73,9 @@ impl Cves {
 }
 
 /// The CVEs in NEWS, CHANGES and similar files at the top of an archive.
-fn in_notes(context: &Context<'_>, url: &str, checksum: &Digest) -> Result<BTreeSet<String>> {
+fn in_notes(packager: &Packager<'_>, url: &str, checksum: &Digest) -> Result<BTreeSet<String>> {
     let mut found = BTreeSet::new();
-    archive::walk(context.download(url, &[], checksum)?, Limits::default(), &mut |path, content| {
+    archive::walk(packager.download(url, &[], checksum)?, Limits::default(), &mut |path, content| {
         let name = path.split_once('/').map_or(path, |(_, name)| name).to_lowercase();
         if !path.starts_with("debian/")
             && ["news", "change", "release", "history"].iter().any(|start| name.starts_with(start))

@@ -3,10 +3,10 @@
 use super::upstream::{Origin, Upstream};
 use super::{Newer, Release};
 use crate::version::{branch, has_fixes, is_on_branch, is_prerelease};
-use cairn_fetch::index::{Index, Listed, compare, family, stable_release};
+use cairn_fetch::index::{Listed, SourceIndex, compare, family, stable_release};
 
 /// The error says why it could not be checked.
-pub(super) fn newer(index: &Index, upstream: &Upstream) -> Result<Newer, &'static str> {
+pub(super) fn newer(index: &SourceIndex, upstream: &Upstream) -> Result<Newer, &'static str> {
     let mut known = uploads(index, upstream);
     known.retain(|package| !is_prerelease(package.release(), &upstream.version));
     let newest = known.first().ok_or("not in Debian's indexes")?;
@@ -34,7 +34,7 @@ pub(super) fn newer(index: &Index, upstream: &Upstream) -> Result<Newer, &'stati
 }
 
 /// All uploads of a project, the newest first, also under the names of its other branches.
-pub(super) fn uploads<'a>(index: &'a Index, upstream: &Upstream) -> Vec<&'a Listed> {
+pub(super) fn uploads<'a>(index: &'a SourceIndex, upstream: &Upstream) -> Vec<&'a Listed> {
     let is_binary = upstream.origin == Origin::DebianBinary;
     let has_siblings = !is_binary && named_branch(&upstream.name, &upstream.version).is_some();
     let is_sibling = |package: &Listed| {
@@ -100,7 +100,7 @@ fn newer_revision<'a>(known: &[&'a Listed], upstream: &Upstream) -> Option<&'a L
 }
 
 /// The upload with security patches for the release in use, if the definition takes none of Debian's.
-pub(super) fn unused_patches<'a>(index: &'a Index, upstream: &Upstream) -> Option<&'a str> {
+pub(super) fn unused_patches<'a>(index: &'a SourceIndex, upstream: &Upstream) -> Option<&'a str> {
     let same =
         || index.sources(&upstream.name).into_iter().filter(|package| package.release() == upstream.version);
     let is_unpatched = upstream.origin == Origin::Debian && upstream.revision.is_none();
@@ -117,7 +117,8 @@ mod tests {
             let (name, version) = upload.split_once('_').expect("NAME_VERSION");
             Listed { name: name.into(), version: version.into(), ..Listed::default() }
         };
-        let index = Index { packages: uploads.split(' ').map(listed).collect(), ..Index::default() };
+        let index =
+            SourceIndex { packages: uploads.split(' ').map(listed).collect(), ..SourceIndex::default() };
         let used = listed(current);
         let upstream = Upstream {
             origin: Origin::Debian,

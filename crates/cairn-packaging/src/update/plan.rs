@@ -4,7 +4,7 @@
 use super::edit::{self, Pair, Swap};
 use super::upstream::{self, Download, Upstream, split_name};
 use super::{Proposal, Release};
-use crate::Context;
+use crate::Packager;
 use crate::archive::{self, Limits};
 use crate::guess::is_version;
 use crate::mirror_table::{self, Table};
@@ -52,15 +52,18 @@ pub(super) struct Replacement {
 /// # Errors
 ///
 /// Why a person has to make this change.
-pub fn plan(context: &Context<'_>, proposal: &Proposal, preview: bool) -> Result<Plan> {
-    let mut planner = Planner { context, proposal, preview, plan: Plan::default() };
-    let leader = &context.tree.packages[&proposal.package];
+pub fn plan(packager: &Packager<'_>, proposal: &Proposal, preview: bool) -> Result<Plan> {
+    let mut planner = Planner { packager, proposal, preview, plan: Plan::default() };
+    let leader = &packager.tree.packages[&proposal.package];
     planner.package(leader)?;
     if planner.plan.edits.is_empty() {
         return Ok(Plan::default());
     }
-    let others =
-        context.tree.packages.values().filter(|other| other.name != leader.name && !upstream::is_list(other));
+    let others = packager
+        .tree
+        .packages
+        .values()
+        .filter(|other| other.name != leader.name && !upstream::is_list(other));
     for other in others.filter(|other| !is_pinned(&leader.name) && !is_pinned(&other.name)) {
         planner.package(other)?;
     }
@@ -69,7 +72,7 @@ pub fn plan(context: &Context<'_>, proposal: &Proposal, preview: bool) -> Result
 }
 
 struct Planner<'a> {
-    context: &'a Context<'a>,
+    packager: &'a Packager<'a>,
     proposal: &'a Proposal,
     preview: bool,
     plan: Plan,
@@ -91,7 +94,7 @@ impl Planner<'_> {
         let own = edit::version(&package.recipe.text).unwrap_or_default();
         let mut version = (own.to_owned(), own.to_owned());
         let (mut swaps, mut labels, mut renames) = (Vec::new(), Vec::new(), Vec::new());
-        let mut upstreams = upstream::of(package, &self.context.fetcher.mirrors);
+        let mut upstreams = upstream::of(package, &self.packager.fetcher.mirrors);
         upstreams.sort_by_key(|one| !one.is_main);
         for one in &upstreams {
             let Some((_, release)) = self.proposal.moves.iter().find(|(moved, _)| moved.key() == one.key())
@@ -193,7 +196,7 @@ impl Planner<'_> {
         let role = |path| split_name(path).map(|(_, _, role)| role);
         let missing = || Failure::failed(format!("Debian's index has no successor of {old_pool}"));
         let file = upload.files.iter().find(|file| role(&file.name) == role(old_pool)).ok_or_else(missing)?;
-        let (path, mirrors) = (upload.path(file), &self.context.fetcher.mirrors);
+        let (path, mirrors) = (upload.path(file), &self.packager.fetcher.mirrors);
         // An archive that Debian has repacked is not what upstream's URL serves. Its name does not always say so:
         // one that was made from git has only changed its compression.
         let is_named_repacked = index::upstream(&upload.version) != upload.release();
@@ -216,7 +219,7 @@ impl Planner<'_> {
             next.places.push(format!("{REPACKED}{path}"));
             return Ok(());
         }
-        next.places.push(self.context.snapshot(upload.date, &path));
+        next.places.push(self.packager.snapshot(upload.date, &path));
         (next.checksum, next.pool) = (Some(file.digest), Some(path));
         Ok(())
     }
@@ -235,7 +238,7 @@ impl Planner<'_> {
                 "the hash of {url} is that of the download: compare it with what upstream signs"
             ));
         }
-        self.context.download_unhashed(url)
+        self.packager.download_unhashed(url)
     }
 
     fn record(&mut self, package: &Package, (from, to): &Pair, text: String) {
@@ -253,7 +256,7 @@ impl Planner<'_> {
 
     /// Tests often compare the version that a program prints.
     fn test(&mut self, package: &Package, version: &Pair, renames: &[Pair]) {
-        let Some(Ok(test)) = self.context.tree.tests.get(&package.name).filter(|_| !self.preview) else {
+        let Some(Ok(test)) = self.packager.tree.tests.get(&package.name).filter(|_| !self.preview) else {
             return;
         };
         let mut pairs = vec![version.clone()];
@@ -282,7 +285,7 @@ impl Planner<'_> {
     fn variant(&mut self, package: &Package, version: &Pair) -> Result<()> {
         let variant = Platform::Arm64.variant_of(&package.name);
         let path = format!("packages/{variant}/{RECIPE}");
-        let Some(text) = read_text(self.context.root, &path).map_err(doing(format!("read {path}")))? else {
+        let Some(text) = read_text(self.packager.root, &path).map_err(doing(format!("read {path}")))? else {
             return Ok(());
         };
         if edit::version(&text) == Some(&version.0) {
@@ -299,7 +302,7 @@ impl Planner<'_> {
     /// What repackages `part` has the version of the part with its name or, without one, of any part.
     /// So has `NAME-aarch64`, which cross-compiles the sources in the image of `NAME`.
     fn repackagers(&mut self, part: &Package, version: &Pair, renames: &[Pair]) -> Result<()> {
-        let tree = self.context.tree;
+        let tree = self.packager.tree;
         for name in tree.dependents(&part.name) {
             let package = &tree.packages[name];
             let main = package.dependencies().into_iter().find(|part| part.base() == name.base());
@@ -326,13 +329,13 @@ impl Planner<'_> {
     /// A program's list of dependencies is written again from the lock file in its new archive.
     fn lists(&mut self, program: &Package, version: &Pair, archive: &Swap) -> Result<()> {
         let needs =
-            program.dependencies().into_iter().filter_map(|name| self.context.tree.packages.get(name));
+            program.dependencies().into_iter().filter_map(|name| self.packager.tree.packages.get(name));
         for list in needs.filter(|list| upstream::is_list(list) && list.name.base() == program.name.base()) {
             let heading = locked::heading(list).unwrap_or_default();
             let text = match heading.split(' ').skip_while(|word| *word != "--lock").nth(1) {
                 Some(kind) => {
                     let lock = self.lock_file(archive, kind)?;
-                    locked::from_text(self.context, &list.name, kind, &lock, heading.contains("--omit-dev"))?
+                    locked::from_text(self.packager, &list.name, kind, &lock, heading.contains("--omit-dev"))?
                         .recipe
                 }
                 None => {
@@ -353,7 +356,7 @@ impl Planner<'_> {
         let places =
             self.plan.replacements.iter().find(|one| one.new.url == *url).map_or(&[][..], |one| &one.places);
         archive::walk(
-            self.context.download(url, places, &archive.checksum.1)?,
+            self.packager.download(url, places, &archive.checksum.1)?,
             Limits::default(),
             &mut |path, content| {
                 if path.split_once('/').map_or(path, |(_, rest)| rest) == name {
@@ -367,11 +370,15 @@ impl Planner<'_> {
     }
 
     fn mirrors(&mut self) -> Result<()> {
-        let mut table = Table::read(self.context.root)?;
+        let mut table = Table::read(self.packager.root)?;
         let edited: BTreeSet<&Name> = self.plan.edits.iter().map(|edit| &edit.package).collect();
         for Replacement { old, new, places } in &self.plan.replacements {
-            let mut users =
-                self.context.tree.packages.values().filter(|package| package.needs.sources.contains_key(old));
+            let mut users = self
+                .packager
+                .tree
+                .packages
+                .values()
+                .filter(|package| package.needs.sources.contains_key(old));
             if users.all(|package| edited.contains(&package.name)) {
                 table.remove(old);
             }

@@ -2,7 +2,7 @@
 
 use super::upstream::Upstream;
 use super::{Newer, Release};
-use crate::Context;
+use crate::Packager;
 use crate::lock::{self, Hash};
 use crate::version::{branch, is_on_branch, is_prerelease};
 use cairn_core::failure::{Failure, Result, doing};
@@ -10,11 +10,11 @@ use cairn_core::plan::Registry;
 use cairn_fetch::fetch::resolve_crates;
 use cairn_fetch::index::compare;
 
-pub(super) fn newer(context: &Context<'_>, registry: Registry, upstream: &Upstream) -> Result<Newer> {
+pub(super) fn newer(packager: &Packager<'_>, registry: Registry, upstream: &Upstream) -> Result<Newer> {
     let failed = doing(format!("look up {}", upstream.name));
     let releases = match registry {
         Registry::Crates => {
-            let newest = |operator| crates(context, &[upstream], operator).map(|found| found.concat());
+            let newest = |operator| crates(packager, &[upstream], operator).map(|found| found.concat());
             let mut releases = newest(">=")?;
             if choose(upstream, releases.clone()).latest.is_some() {
                 // This fails if all of the branch is yanked.
@@ -24,7 +24,7 @@ pub(super) fn newer(context: &Context<'_>, registry: Registry, upstream: &Upstre
         }
         Registry::Npm => {
             let versions =
-                context.fetcher.npm_versions(&upstream.name, &context.scratch()?.path().join("versions"));
+                packager.fetcher.npm_versions(&upstream.name, &packager.scratch()?.path().join("versions"));
             let versions = versions.map_err(failed)?;
             versions
                 .iter()
@@ -39,7 +39,7 @@ pub(super) fn newer(context: &Context<'_>, registry: Registry, upstream: &Upstre
                 file: files.into_iter().find(|file| file.ends_with(ending)),
                 ..Release::plain(&version)
             };
-            context
+            packager
                 .fetcher
                 .pypi_versions(&upstream.name)
                 .map_err(failed)?
@@ -57,20 +57,20 @@ pub(super) fn newer(context: &Context<'_>, registry: Registry, upstream: &Upstre
 }
 
 /// The newest compatible release of each crate in a list, from one run of cargo.
-pub(super) fn compatible_crates(context: &Context<'_>, list: &[&Upstream]) -> Result<Vec<Newer>> {
+pub(super) fn compatible_crates(packager: &Packager<'_>, list: &[&Upstream]) -> Result<Vec<Newer>> {
     let choose = |(upstream, mut releases): (&&Upstream, Vec<Release>)| {
         let major = upstream.version.split('.').next().filter(|major| *major != "0");
         releases.retain(|release| is_on_branch(&release.version, major.unwrap_or(branch(&upstream.version))));
         choose(upstream, releases)
     };
-    Ok(list.iter().zip(crates(context, list, "^")?).map(choose).collect())
+    Ok(list.iter().zip(crates(packager, list, "^")?).map(choose).collect())
 }
 
 /// For each crate, the releases that cargo selects when `operator` precedes the version in use.
-fn crates(context: &Context<'_>, list: &[&Upstream], operator: &str) -> Result<Vec<Vec<Release>>> {
+fn crates(packager: &Packager<'_>, list: &[&Upstream], operator: &str) -> Result<Vec<Vec<Release>>> {
     let requirements: Vec<_> =
         list.iter().map(|one| (one.name.as_str(), format!("{operator}{}", one.version))).collect();
-    let text = resolve_crates(&requirements, context.scratch()?.path()).map_err(doing("look up crates"))?;
+    let text = resolve_crates(&requirements, packager.scratch()?.path()).map_err(doing("look up crates"))?;
     let lock = lock::read(&text, lock::Options::default()).map_err(doing("read cargo's answer"))?;
     let releases = |Upstream { name, .. }: &&Upstream| {
         let prefix = format!("{}/{name}/{name}-", Registry::Crates);

@@ -6,7 +6,6 @@ use cairn_core::date;
 use cairn_core::url::is_http;
 use cairn_trust::verdict::{Status, Verdict};
 use std::collections::BTreeSet;
-use std::fmt::Write;
 
 /// The groups in the order in which people look for them.
 const GROUPS: [(&str, &str, &str); 6] = [

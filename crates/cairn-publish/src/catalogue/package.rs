@@ -3,7 +3,7 @@
 use super::check::{self, Verification};
 use super::picture::{self, Picture};
 use super::{Entry, File, Site, Version, html};
-use crate::folder::{blob_path, source_path};
+use crate::directory::{blob_path, source_path};
 use askama::Template;
 use cairn_core::date;
 use cairn_core::tree::Name;

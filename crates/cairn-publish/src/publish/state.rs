@@ -1,6 +1,6 @@
-//! `published.json`: what a folder remembers of earlier runs.
+//! `published.json`: what a directory remembers of earlier runs.
 
-use crate::folder::{Error, Folder};
+use crate::directory::{Directory, Error};
 use crate::repository::Repository;
 use cairn_core::failure::{Failure, Kind, doing};
 use cairn_core::json::Value;
@@ -16,8 +16,8 @@ pub struct State {
 }
 
 impl State {
-    pub fn read(folder: &Folder) -> State {
-        let kept = folder.json(FILE).unwrap_or(Value::Null);
+    pub fn read(directory: &Directory) -> State {
+        let kept = directory.json(FILE).unwrap_or(Value::Null);
         State {
             repository: kept
                 .get("repository")
@@ -47,8 +47,8 @@ impl State {
         self.repository.as_ref().map(|repository| repository.place.clone()).unwrap_or_default()
     }
 
-    pub fn write(&self, folder: &Folder) -> Result<(), Error> {
+    pub fn write(&self, directory: &Directory) -> Result<(), Error> {
         let repository = self.repository.as_ref().map(Repository::text).unwrap_or_default();
-        folder.put_json(FILE, &json!({"repository": repository, "snapshot": self.snapshot})).map(drop)
+        directory.put_json(FILE, &json!({"repository": repository, "snapshot": self.snapshot})).map(drop)
     }
 }

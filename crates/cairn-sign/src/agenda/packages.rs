@@ -6,7 +6,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
-use cairn_trust::folder::Found;
+use cairn_trust::directory::Found;
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::people::{KeyKind, Role};

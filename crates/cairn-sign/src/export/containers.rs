@@ -100,7 +100,14 @@ fn policy(
     let mut scopes = serde_json::Map::new();
     for (scope, keys) in accepted {
         for (place, identity) in places {
-            let signed = |(member, keys): &Keys| json!({"type": "signedBy", "keyType": "GPGKeys", *member: keys, "signedIdentity": identity});
+            let signed = |(member, keys): &Keys| {
+                json!({
+                    "type": "signedBy",
+                    "keyType": "GPGKeys",
+                    *member: keys,
+                    "signedIdentity": identity,
+                })
+            };
             scopes.insert(format!("{place}/{scope}"), keys.iter().map(signed).collect());
         }
     }

@@ -6,7 +6,7 @@
 //! ```
 //!
 //! The layout asks for k links of the step `build` whose products are equal, and that
-//! the file `manifest.json` in the folder of the verification is that product. in-toto
+//! the file `manifest.json` in the directory of the verification is that product. in-toto
 //! counts keys: so the layout lists one key a person, and a second key of the same
 //! person signs for nobody. The layout is not signed here; who uses it signs it with a
 //! key of his own, having verified the tree.
@@ -17,9 +17,9 @@ use cairn_core::atomic::write_whole;
 use cairn_core::date;
 use cairn_core::failure::{Result, doing};
 use cairn_core::json::Value;
+use cairn_trust::directory;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::envelope::parts::{Detached, KeyNumbers, detach, key_numbers};
-use cairn_trust::folder;
 use cairn_trust::people::Person;
 use cairn_trust::subject::Subject;
 use serde_json::json;
@@ -78,13 +78,13 @@ fn package(export: &Export<'_>, subject: &Subject, refused: bool) -> Result<usiz
 
 /// The first key of the person with a good link about this definition.
 fn link(export: &Export<'_>, subject: &Subject, person: &Person) -> Result<Option<Link>> {
-    let folder = folder::signature_folder(&subject.name, &subject.definition);
+    let directory = directory::signature_directory(&subject.name, &subject.definition);
     for key in openpgp(person) {
         let (evidence, name) = (&export.trust.evidence, format!("{}.{}.link", person.id, key.fingerprint));
-        if !evidence.names(&folder).map_err(doing("read signatures/"))?.contains(&name) {
+        if !evidence.names(&directory).map_err(doing("read signatures/"))?.contains(&name) {
             continue;
         }
-        let bytes = evidence.read(&format!("{folder}/{name}"), MAX_FILE).map_err(doing("read a link"))?;
+        let bytes = evidence.read(&format!("{directory}/{name}"), MAX_FILE).map_err(doing("read a link"))?;
         let (keyring, algorithms) = (&export.trust.keyring, &export.trust.policy.algorithms);
         let good = keyring.message(&bytes, algorithms).is_ok_and(|(signer, _)| signer == key.fingerprint);
         if !good {

@@ -1,4 +1,4 @@
-//! What a former export left in the folder. A signature that it wrote would go on vouching
+//! What a former export left in the directory. A signature that it wrote would go on vouching
 //! for an image that cairn refuses now.
 
 use cairn_core::failure::{Result, doing};
@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 
 /// Removes the files that an export writes and that clients look for by name. Everything
-/// else in the folder is somebody's own.
+/// else in the directory is somebody's own.
 pub fn remove(dir: &Path) -> Result<()> {
     let ours = |file: &str| {
         let (stem, end) = file.rsplit_once('.').unwrap_or((file, ""));
@@ -20,9 +20,9 @@ pub fn remove(dir: &Path) -> Result<()> {
     ["lookaside", "sqv", "in-toto"].iter().try_for_each(|name| sweep(&dir.join(name), &ours))
 }
 
-fn sweep(folder: &Path, ours: &dyn Fn(&str) -> bool) -> Result<()> {
-    let failed = || doing::<std::io::Error>(format!("remove an earlier export from {}", folder.display()));
-    let entries = match fs::read_dir(folder) {
+fn sweep(directory: &Path, ours: &dyn Fn(&str) -> bool) -> Result<()> {
+    let failed = || doing::<std::io::Error>(format!("remove an earlier export from {}", directory.display()));
+    let entries = match fs::read_dir(directory) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
         entries => entries.map_err(failed())?,
     };

@@ -48,14 +48,14 @@ impl Session<'_> {
         Ok(names.find(|name| !taken.contains(name.as_str())))
     }
 
-    /// Signs a statement into `folder/name`.
-    pub fn write_in(&mut self, folder: &str, name: &str, statement: &Statement) -> Result<()> {
+    /// Signs a statement into `directory/name`.
+    pub fn write_in(&mut self, directory: &str, name: &str, statement: &Statement) -> Result<()> {
         let algorithms = &self.trust.policy.algorithms;
         write(
             &self.signer,
             (&self.trust.keyring, algorithms),
             &self.trust.evidence,
-            folder,
+            directory,
             name,
             statement,
         )?;

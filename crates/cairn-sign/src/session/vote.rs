@@ -11,7 +11,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
-use cairn_trust::folder;
+use cairn_trust::directory;
 use cairn_trust::gate::Accept;
 use cairn_trust::inputs;
 use cairn_trust::people::Role;
@@ -190,8 +190,8 @@ impl Session<'_> {
     }
 
     pub(super) fn link_path(&self, subject: &Subject) -> PathBuf {
-        let folder = folder::signature_folder(&subject.name, &subject.definition);
-        self.trust.evidence.path(&folder).join(self.signer.link_name())
+        let directory = directory::signature_directory(&subject.name, &subject.definition);
+        self.trust.evidence.path(&directory).join(self.signer.link_name())
     }
 }
 

@@ -1,7 +1,7 @@
 //! Bringing a permitted image into the store, with a record of where it came from.
 
 use crate::Workspace;
-use cairn_build::engine::pulled::stand_alone;
+use cairn_build::engine::pulled::register_prebuilt;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
@@ -15,7 +15,7 @@ impl Workspace {
         let (store, name) = (self.store()?, &permit.subject().name);
         let (record, bytes) = receive(store, permit, places, &*self.ui)?;
         if let Some(tree) = self.tree_recording(name, permit.image()) {
-            stand_alone(store, tree, &[&record])?;
+            register_prebuilt(store, tree, &[&record])?;
         }
         store.sync().map_err(doing("write to the store"))?;
         let own =

@@ -12,7 +12,7 @@ use cairn_core::{layout, text};
 use cairn_fetch::image::registry;
 use cairn_publish::repository::Repository;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
-use cairn_trust::folder::{Evidence, Trust};
+use cairn_trust::directory::{Evidence, Trust};
 use cairn_trust::gate::{Accept, Gate, Permit};
 
 /// A gate, and the places that have its images.
@@ -188,7 +188,7 @@ impl Verifier<'_> {
     }
 }
 
-/// The reference's tag, if that asks for another version than the current one. Beside a digest, a tag is only a comment.
+/// The tag, if it asks for another version than the current one. Beside a digest, a tag is only a comment.
 fn outdated_tag<'a>(image: &'a Reference, current: &str) -> Option<&'a str> {
     match (image.tag.as_deref(), image.digest) {
         (Some(tag), None) if tag != "latest" && tag != layout::tag(current) => Some(tag),

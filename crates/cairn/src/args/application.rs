@@ -1,6 +1,6 @@
 //! The options for applications.
 
-use super::Site;
+use super::SiteArgs;
 use clap::Args;
 use std::path::PathBuf;
 
@@ -52,7 +52,7 @@ pub struct Pin {
     #[arg(default_value = ".")]
     pub file: PathBuf,
     #[command(flatten)]
-    pub site: Site,
+    pub site: SiteArgs,
     /// Change nothing, and fail if a pin is missing, stale or withdrawn
     #[arg(long)]
     pub check: bool,
@@ -71,7 +71,7 @@ pub struct Compose {
     #[arg(short, long, value_name = "FILE", default_value = "Containerfile")]
     pub output: PathBuf,
     #[command(flatten)]
-    pub site: Site,
+    pub site: SiteArgs,
     /// Also pin images that lack signatures
     #[arg(long)]
     pub unvouched: bool,

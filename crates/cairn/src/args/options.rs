@@ -100,13 +100,13 @@ pub struct Build {
     pub elsewhere: bool,
     /// Those that stay as they are
     #[arg(long, hide = true, value_enum, value_delimiter = ',')]
-    pub same: Vec<SameName>,
+    pub same: Vec<ConditionName>,
     #[command(flatten)]
-    pub finished: Finished,
+    pub finished: LayoutArgs,
 }
 
 #[derive(Debug, Args, Clone, Default)]
-pub struct Finished {
+pub struct LayoutArgs {
     /// Take finished images from this OCI layout, an unpacked directory, if `cairn verify`
     /// trusts them; build the others. Can be given several times
     #[arg(long, value_name = "DIR", conflicts_with = "no_cache")]
@@ -128,7 +128,7 @@ pub struct Export {
     #[command(flatten)]
     pub engine_args: EngineArgs,
     #[command(flatten)]
-    pub finished: Finished,
+    pub finished: LayoutArgs,
 }
 
 #[derive(Debug, Args)]
@@ -164,10 +164,10 @@ pub struct Reproduce {
     pub once: bool,
     /// Other engines that also rebuild: `auto` is the first that answers. One that is named must build
     #[arg(long, value_enum, value_delimiter = ',', default_value = "auto", value_name = "ENGINE")]
-    pub with: Vec<With>,
+    pub with: Vec<WitnessName>,
     /// Conditions to keep, to find the cause of a difference or because a build needs them
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
-    pub same: Vec<SameName>,
+    pub same: Vec<ConditionName>,
     /// Add what was reproduced to reproduced.tsv, with the engine and the CPU model
     #[arg(long)]
     pub record: bool,
@@ -180,7 +180,7 @@ pub struct Reproduce {
 
 /// Who else builds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum With {
+pub enum WitnessName {
     /// The first of docker, podman and buildah that answers
     Auto,
     /// No other engine
@@ -192,7 +192,7 @@ pub enum With {
 
 /// What need not differ.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum SameName {
+pub enum ConditionName {
     /// The user who builds
     User,
     /// The time of day

@@ -16,7 +16,7 @@ pub struct Status {
 
 /// A publisher to judge by, instead of a clone.
 #[derive(Debug, Args, Default)]
-pub struct Site {
+pub struct SiteArgs {
     /// A directory or URL from `cairn publish`, or a registry. Can be repeated [default: $CAIRN_IMAGES]
     #[arg(long, value_name = "PLACE")]
     pub from: Vec<String>,
@@ -34,7 +34,7 @@ pub struct Verify {
     #[arg(long)]
     pub all: bool,
     #[command(flatten)]
-    pub site: Site,
+    pub site: SiteArgs,
     /// Use the publisher's signatures as they were last downloaded
     #[arg(long)]
     pub offline: bool,
@@ -96,11 +96,11 @@ pub struct Sign {
     #[arg(long)]
     pub in_toto: bool,
     #[command(flatten)]
-    pub what: SignWhat,
+    pub what: StatementKinds,
 }
 
 #[derive(Debug, Args)]
-pub struct SignWhat {
+pub struct StatementKinds {
     /// Vote for what this machine built (the default)
     #[arg(long)]
     pub vote: bool,
@@ -133,7 +133,7 @@ pub enum KeyCommand {
   cairn key renew ada")]
     Renew {
         #[command(flatten)]
-        keys: KeysOf,
+        keys: KeySelection,
         /// The day from which they no longer count [default: in two years]
         #[arg(long, value_name = "YYYY-MM-DD")]
         not_after: Option<String>,
@@ -141,15 +141,15 @@ pub enum KeyCommand {
     /// Somebody leaves on good terms: what they have signed stays, and nothing else counts
     #[command(after_help = "Example:
   cairn key retire eve")]
-    Retire(KeysOf),
+    Retire(KeySelection),
     /// A key was stolen: nothing that it signed counts any more
     #[command(after_help = "Example:
   cairn key revoke eve")]
-    Revoke(KeysOf),
+    Revoke(KeySelection),
 }
 
 #[derive(Debug, Args)]
-pub struct KeysOf {
+pub struct KeySelection {
     /// A name in trust/keys
     pub person: String,
     /// Only this key [default: all of the person's keys]
@@ -210,7 +210,7 @@ pub enum PolicyCommand {
         #[arg(long = "mirror", value_name = "HOST/PATH")]
         mirrors: Vec<String>,
         #[command(flatten)]
-        site: Site,
+        site: SiteArgs,
     },
 }
 
@@ -289,7 +289,7 @@ pub struct Pull {
     #[arg(value_name = "NAME", required = true)]
     pub names: Vec<String>,
     #[command(flatten)]
-    pub site: Site,
+    pub site: SiteArgs,
     /// Also write the images to a file for docker load; - is standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,

@@ -1,6 +1,8 @@
 //! The command line in the terms of `cairn-workspace`.
 
-use super::{Cli, Command, Dockerfile, EngineArgs, EngineName, ExtendedCommand, PolicyCommand, SameName};
+use super::{
+    Cli, Command, ConditionName, Dockerfile, EngineArgs, EngineName, ExtendedCommand, PolicyCommand,
+};
 use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::Same;
 use cairn_workspace::selection::{Detection, Operands};
@@ -99,22 +101,22 @@ impl EngineArgs {
 }
 
 #[cfg(feature = "whole")]
-impl super::Site {
+impl super::SiteArgs {
     pub fn options(&self) -> cairn_workspace::trust::SiteOptions {
         cairn_workspace::trust::SiteOptions { from: self.from.clone(), root: self.root.clone() }
     }
 }
 
-impl From<SameName> for Same {
-    fn from(name: SameName) -> Same {
+impl From<ConditionName> for Same {
+    fn from(name: ConditionName) -> Same {
         match name {
-            SameName::User => Same::User,
-            SameName::Clock => Same::Clock,
-            SameName::Directories => Same::Directories,
-            SameName::Cpus => Same::Cpus,
-            SameName::Hostname => Same::Hostname,
-            SameName::Addresses => Same::Addresses,
-            SameName::Kernel => Same::Kernel,
+            ConditionName::User => Same::User,
+            ConditionName::Clock => Same::Clock,
+            ConditionName::Directories => Same::Directories,
+            ConditionName::Cpus => Same::Cpus,
+            ConditionName::Hostname => Same::Hostname,
+            ConditionName::Addresses => Same::Addresses,
+            ConditionName::Kernel => Same::Kernel,
         }
     }
 }

@@ -100,14 +100,14 @@ fn last_build(workspace: &Workspace, text: &str) -> Result<Digest> {
 /// An exported file, compressed or not, with one image.
 fn unpack(store: &Store, file: &Path) -> Result<Operand> {
     let failed = || doing::<io::Error>(format!("read {}", file.display()));
-    let folder = store.tmp_dir().map_err(doing("write to the store"))?;
+    let directory = store.tmp_dir().map_err(doing("write to the store"))?;
     let mut from = BufReader::with_capacity(1 << 20, File::open(file).map_err(failed())?);
     let mut magic = [0; 2];
     let packed = from.read_exact(&mut magic).is_ok() && magic == [0x1f, 0x8b];
     from.rewind().map_err(failed())?;
     let from: Box<dyn Read> =
         if packed { Box::new(flate2::bufread::GzDecoder::new(from)) } else { Box::new(from) };
-    let into = folder.path().join("image");
+    let into = directory.path().join("image");
     let unpacked = cairn_build::drivers::unpack(from, &into);
     unpacked.map_err(|e| Failure::failed(format!("{} is not an image", file.display())).because(&e))?;
     let digest = only_manifest(&into.join("index.json")).ok_or_else(|| {
@@ -117,7 +117,7 @@ fn unpack(store: &Store, file: &Path) -> Result<Operand> {
     let blobs = into.join("blobs/sha256");
     let image = read_image(&blobs, &digest)
         .map_err(|problem| Failure::failed(format!("{}: {digest}", file.display())).cause(problem))?;
-    Ok(Operand { image, digest, blobs, _unpacked: Some(folder) })
+    Ok(Operand { image, digest, blobs, _unpacked: Some(directory) })
 }
 
 fn only_manifest(index: &Path) -> Option<Digest> {
@@ -131,18 +131,18 @@ fn look_into(store: &Store, first: &Operand, second: &Operand, found: &[Differen
     if paths.is_empty() || Command::new("diffoscope").arg("--version").output().is_err() {
         return Ok(());
     }
-    let folder = store.tmp_dir().map_err(doing("write to the store"))?;
+    let directory = store.tmp_dir().map_err(doing("write to the store"))?;
     for path in paths {
         for (number, operand) in [("1", first), ("2", second)] {
             let bytes = diff::content(operand.side(), path);
             let bytes = bytes.map_err(|e| Failure::failed("the images cannot be read").because(&e))?;
-            let place = folder.path().join(number);
+            let place = directory.path().join(number);
             fs::write(&place, bytes.unwrap_or_default()).map_err(doing("write to the store"))?;
         }
         println!("\n{}, by diffoscope:", visible(path));
         let status = Command::new("diffoscope")
             .args(["--no-progress", "--max-text-report-size=8192", "1", "2"])
-            .current_dir(folder.path())
+            .current_dir(directory.path())
             .status();
         // It ends with 1 where files differ.
         if !status.as_ref().is_ok_and(|status| matches!(status.code(), Some(0 | 1))) {

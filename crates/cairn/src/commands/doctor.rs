@@ -95,7 +95,7 @@ fn manages_without_apt(workspace: &Workspace) -> Result<bool> {
     Ok(sources.all(|(checksum, source)| fetcher.has_place_besides_debian(&source.url.to_string(), checksum)))
 }
 
-/// The store, and a folder in it: what its disk cannot do, no build can.
+/// The store, and a directory in it: what its disk cannot do, no build can.
 fn store(workspace: &Workspace) -> (Check, Option<TempDir>) {
     let opened = workspace
         .store()
@@ -149,7 +149,9 @@ fn engine(engine: Foreign) -> Check {
 /// What Podman and Buildah need besides themselves.
 fn lacks(engine: Foreign) -> Option<(&'static str, &'static str)> {
     let program = |name: &str| {
-        ["/usr/bin", "/usr/sbin", "/usr/local/bin"].iter().any(|folder| Path::new(folder).join(name).exists())
+        ["/usr/bin", "/usr/sbin", "/usr/local/bin"]
+            .iter()
+            .any(|directory| Path::new(directory).join(name).exists())
     };
     if engine == Foreign::Docker {
         return None;

@@ -32,7 +32,7 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
         return Ok(());
     }
     let (tree, sources) = (workspace.tree()?, workspace.sources(false)?);
-    let Some(folder) = &args.all else {
+    let Some(directory) = &args.all else {
         let targets = workspace.lookup()?.targets(&args.packages.names)?;
         if workspace.platform().is_emulated() {
             sources
@@ -50,16 +50,17 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
         return if args.packages.names.is_empty() { names::require_whole(tree) } else { Ok(()) };
     };
     names::require_whole(tree)?;
-    fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
+    fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
     // Several stores may fill one directory.
-    let lock = fs::File::open(folder).map_err(doing(format!("open {}", folder.display())))?;
+    let lock = fs::File::open(directory).map_err(doing(format!("open {}", directory.display())))?;
     if flock(&lock, FlockOperation::NonBlockingLockExclusive).is_err() {
-        output.note(&format!("Waiting for another cairn that writes to {}", folder.display()));
-        flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", folder.display())))?;
+        output.note(&format!("Waiting for another cairn that writes to {}", directory.display()));
+        flock(&lock, FlockOperation::LockExclusive)
+            .map_err(doing(format!("lock {}", directory.display())))?;
     }
     let all: Vec<Name> = tree.packages.keys().cloned().collect();
     each(&needed(tree, &all)?, output, |digest, source, told| {
-        sources.publish(&source.url, digest, folder, told)
+        sources.publish(&source.url, digest, directory, told)
     })
 }
 

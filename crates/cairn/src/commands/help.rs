@@ -60,7 +60,8 @@ fn with_packages(script: &str) -> String {
 }
 
 /// `cairn.1`, and one page for each command.
-pub fn man(folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder).map_err(doing(format!("make {}", folder.display())))?;
-    clap_mangen::generate_to(Cli::command(), folder).map_err(doing(format!("write to {}", folder.display())))
+pub fn man(directory: &Path) -> Result<()> {
+    fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
+    clap_mangen::generate_to(Cli::command(), directory)
+        .map_err(doing(format!("write to {}", directory.display())))
 }

@@ -1,13 +1,13 @@
 //! `cairn key`: who is trusted with what, and changing that.
 
-use crate::args::{KeyAdd, KeyCommand, KeysOf};
+use crate::args::{KeyAdd, KeyCommand, KeySelection};
 use crate::output::Output;
 use crate::output::prompt;
 use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_sign::key::lifetime::Keys;
 use cairn_sign::key::{Addition, NewKey, Owner};
-use cairn_trust::folder::TrustFiles;
+use cairn_trust::directory::TrustFiles;
 use cairn_trust::policy::Algorithms;
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::now;
@@ -44,7 +44,7 @@ pub fn run(workspace: &Workspace, command: &KeyCommand, output: Output) -> Resul
 /// Edits `trust/` and proposes the root for that.
 fn change(
     workspace: &Workspace,
-    args: &KeysOf,
+    args: &KeySelection,
     output: Output,
     edit: impl FnOnce(Keys<'_>) -> Result<TrustFiles>,
 ) -> Result<()> {

@@ -27,7 +27,7 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
         write(&dir, TEST, &list.test)?;
         show_files();
         // Only their owner can read downloaded files.
-        let copy = format!("COPY --from={name} --chown=1000:1000 {0} {0}", list.folder);
+        let copy = format!("COPY --from={name} --chown=1000:1000 {0} {0}", list.directory);
         let next = format!("{copy} in the package that is made of them");
         output.note(&format!("{}: {} files\nNext: {next}", args.source, list.count));
         return Ok(());

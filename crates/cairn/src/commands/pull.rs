@@ -1,4 +1,4 @@
-//! `cairn pull NAME`: a finished image from a published folder, near or far. Nothing is built instead.
+//! `cairn pull NAME`: a finished image from a published directory, near or far. Nothing is built instead.
 
 use crate::args::Pull;
 use crate::output::image_file::{self, Compression};

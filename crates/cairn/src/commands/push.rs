@@ -34,7 +34,12 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
             let reference = format!("{repository}:{tag}");
             output.note(&format!("{reference} …"));
             registry.push(store, outgoing, &repository, &tag)?;
-            let event = json!({"event": "pushed", "package": record.name, "image": record.image, "reference": reference});
+            let event = json!({
+                "event": "pushed",
+                "package": record.name,
+                "image": record.image,
+                "reference": reference,
+            });
             output.result(&format!("{} {reference}", record.image), event);
         }
     }

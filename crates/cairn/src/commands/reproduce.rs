@@ -6,11 +6,11 @@
 //!          /2/                    the store of the second: another engine
 //! ```
 
-use crate::args::{Reproduce, With};
+use crate::args::{Reproduce, WitnessName};
 use crate::output::difference_json;
 use crate::output::{Output, print_json, visible};
 use cairn_build::drivers::Foreign;
-use cairn_build::reproduce::second_site::Elsewhere;
+use cairn_build::reproduce::second_site::SecondSite;
 use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
 use cairn_build::reproduce::{ReproduceError, Reproduced, ledger, recorded};
 use cairn_build::{Built, Engine};
@@ -32,7 +32,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
         record_in.map(ledger::read).transpose().map_err(doing(format!("read {}", ledger::FILE)))?;
     let witnesses = Witnesses {
         named: named_engines(args).collect(),
-        auto: !args.once && args.with.contains(&With::Auto),
+        auto: !args.once && args.with.contains(&WitnessName::Auto),
         same: args.same.iter().map(|same| (*same).into()).collect(),
         all: args.all,
         quiet: output.quiet || output.json,
@@ -67,11 +67,11 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     let mut names: Vec<String> = Vec::new();
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
-        let mut elsewhere = Elsewhere::new(&engine, args.place.as_deref(), &witnesses.same, &needed)?;
-        let results = ask(&engine, &witnesses, &output, some, &elsewhere);
+        let mut site = SecondSite::new(&engine, args.place.as_deref(), &witnesses.same, &needed)?;
+        let results = ask(&engine, &witnesses, &output, some, &site);
         let results = results.map_err(|error| {
-            elsewhere.keep();
-            failed(&error, &elsewhere)
+            site.keep();
+            failed(&error, &site)
         })?;
         let different = results.iter().map(|(_, result)| result).filter(|result| !result.is_equal());
         names.extend(different.map(|result| result.first.record.name.to_string()));
@@ -121,10 +121,10 @@ fn changed(
 
 fn named_engines(args: &Reproduce) -> impl Iterator<Item = Foreign> {
     args.with.iter().filter_map(|with| match with {
-        With::None | With::Auto => None,
-        With::Docker => Some(Foreign::Docker),
-        With::Podman => Some(Foreign::Podman),
-        With::Buildah => Some(Foreign::Buildah),
+        WitnessName::None | WitnessName::Auto => None,
+        WitnessName::Docker => Some(Foreign::Docker),
+        WitnessName::Podman => Some(Foreign::Podman),
+        WitnessName::Buildah => Some(Foreign::Buildah),
     })
 }
 
@@ -150,11 +150,11 @@ fn show(result: &Reproduced, output: Output) {
     }
 }
 
-fn failed(error: &ReproduceError, elsewhere: &Elsewhere) -> Failure {
+fn failed(error: &ReproduceError, site: &SecondSite) -> Failure {
     if let ReproduceError::Build(error) = error {
         return Failure::from(error);
     }
     Failure::failed("the packages could not be built again")
         .because(error)
-        .hint(format!("its logs are kept in {}", elsewhere.store(1).join("logs").display()))
+        .hint(format!("its logs are kept in {}", site.store(1).join("logs").display()))
 }

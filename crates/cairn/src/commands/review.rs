@@ -7,7 +7,7 @@ use cairn_core::graph::definition_list;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::review::history::History;
-use cairn_packaging::review::{Report, definition, files, sources};
+use cairn_packaging::review::{ReviewWriter, definition, files, sources};
 use cairn_sign::reviews::{self, Shown};
 use cairn_sign::signer::current_person;
 use cairn_trust::gate::Gate;
@@ -17,15 +17,15 @@ use cairn_workspace::Workspace;
 use cairn_workspace::sources::StoreSources;
 use serde_json::json;
 
-const AS_TEXT: Report<'static> = Report(&|text| print!("{text}"));
+const AS_TEXT: ReviewWriter<'static> = ReviewWriter(&|text| print!("{text}"));
 
 /// Logins in URLs are not redacted here, because a reviewer must see every byte.
-const AS_JSON: Report<'static> =
-    Report(&|text| println!("{}", Value::of(&json!({"event": "review", "text": text})).visible()));
+const AS_JSON: ReviewWriter<'static> =
+    ReviewWriter(&|text| println!("{}", Value::of(&json!({"event": "review", "text": text})).visible()));
 
 struct Reading<'a> {
     workspace: &'a Workspace,
-    out: Report<'a>,
+    out: ReviewWriter<'a>,
     gate: &'a Result<Gate>,
     person: Option<String>,
     fetch: StoreSources,

@@ -1,7 +1,7 @@
 //! `cairn sign` and `cairn withdraw`. With names, each statement gets its own signature. Without, all that is new
 //! goes into one set of each kind.
 
-use crate::args::{self, Sign, SignWhat, Withdraw};
+use crate::args::{self, Sign, StatementKinds, Withdraw};
 use crate::output::{Output, count};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::reference::Reference;
@@ -112,7 +112,7 @@ fn with_session(
     Ok(())
 }
 
-fn sign_sets(session: &mut Session<'_>, what: &SignWhat, votes: bool) -> Result<()> {
+fn sign_sets(session: &mut Session<'_>, what: &StatementKinds, votes: bool) -> Result<()> {
     if what.settle.is_some() {
         return Err(
             Failure::usage("name the package that this is about").suggest("sign --settle DIGEST NAME")
@@ -132,7 +132,7 @@ fn sign_sets(session: &mut Session<'_>, what: &SignWhat, votes: bool) -> Result<
     Ok(())
 }
 
-fn sign_one(session: &mut Session<'_>, subject: &Subject, what: &SignWhat, votes: bool) -> Result<()> {
+fn sign_one(session: &mut Session<'_>, subject: &Subject, what: &StatementKinds, votes: bool) -> Result<()> {
     match &what.settle {
         Some(image) => session.settle(subject, image)?,
         None if what.propose && what.review => {

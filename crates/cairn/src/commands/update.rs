@@ -13,15 +13,15 @@ use cairn_packaging::update::commit::{Builder, require_clean};
 use cairn_packaging::update::edit::{Change, changes};
 use cairn_packaging::update::plan::Edit;
 use cairn_packaging::update::relock;
-use cairn_packaging::{Context, mirror_table};
+use cairn_packaging::{Packager, mirror_table};
 use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
 use serde_json::json;
 use std::collections::BTreeSet;
 
 pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
-    let context = workspace.packager()?;
-    let tree = context.tree;
+    let packager = workspace.packager()?;
+    let tree = packager.tree;
     let named = !args.packages.names.is_empty();
     let names: Vec<Name> = if named {
         workspace.lookup()?.targets(&args.packages.names)?
@@ -31,7 +31,7 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
     let packages: Vec<&Package> = names.iter().filter_map(|name| tree.packages.get(name)).collect();
     if let Some(file) = &args.lock {
         for package in packages {
-            let (files, changed) = relock(&context, package, file, args.omit_dev)?;
+            let (files, changed) = relock(&packager, package, file, args.omit_dev)?;
             let event =
                 json!({"event": "relocked", "package": package.name, "files": files, "changed": changed});
             output.result(&format!("{} {files} files, {changed} lines changed", package.name), event);
@@ -39,7 +39,7 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
         return Ok(());
     }
     if args.mirrors {
-        return complete_mirrors(&context, &packages, output);
+        return complete_mirrors(&packager, &packages, output);
     }
     let watch = |engine: &mut Engine| workspace.watch(engine);
     let mode = if args.commit {
@@ -52,11 +52,11 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
         Mode::Show
     };
     let survey = match (&args.to, &packages[..]) {
-        (None, _) => check::survey(&context, &names, Options { only_fixes: args.fixes, named }),
-        (Some(version), [package]) => check::named(&context, package, args.source.as_deref(), version)?,
+        (None, _) => check::survey(&packager, &names, Options { only_fixes: args.fixes, named }),
+        (Some(version), [package]) => check::named(&packager, package, args.source.as_deref(), version)?,
         (Some(_), _) => return Err(Failure::usage("--to is for one package")),
     };
-    let (done, failed) = carry_out(&context, &survey, &mode, output)?;
+    let (done, failed) = carry_out(&packager, &survey, &mode, output)?;
     let outcome = format!(
         "{}{}",
         count(done, "update"),
@@ -76,13 +76,13 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
 
 /// Prints all results. Returns the numbers of changed definitions and of failures.
 fn carry_out(
-    context: &Context<'_>,
+    packager: &Packager<'_>,
     survey: &Survey,
     mode: &Mode<'_>,
     output: Output,
 ) -> Result<(usize, usize)> {
     let (mut shown, mut failed) = (BTreeSet::new(), 0);
-    apply::all(context, &survey.proposals, mode, |proposal, result| match result {
+    apply::all(packager, &survey.proposals, mode, |proposal, result| match result {
         Ok(plan) => {
             for edit in plan.edits.iter().filter(|edit| shown.insert((edit.package.clone(), edit.to.clone())))
             {
@@ -116,8 +116,8 @@ fn carry_out(
     Ok((shown.len(), failed))
 }
 
-fn complete_mirrors(context: &Context<'_>, packages: &[&Package], output: Output) -> Result<()> {
-    let (added, unlisted) = mirror_table::complete(context, packages)?;
+fn complete_mirrors(packager: &Packager<'_>, packages: &[&Package], output: Output) -> Result<()> {
+    let (added, unlisted) = mirror_table::complete(packager, packages)?;
     output.note(&format!("Added {} to mirrors.tsv", count(added, "line")));
     if unlisted.is_empty() {
         return Ok(());

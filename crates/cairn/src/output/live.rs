@@ -312,7 +312,8 @@ mod tests {
     #[test]
     fn what_a_step_prints_is_shown_as_text() {
         let log = std::env::temp_dir().join(format!("cairn-live-{}", std::process::id()));
-        std::fs::write(&log, "one\n\n10 %\r20 %\r\n\x1b[2Jtwo\tthree\n\n").expect("the folder is writable");
+        std::fs::write(&log, "one\n\n10 %\r20 %\r\n\x1b[2Jtwo\tthree\n\n")
+            .expect("the directory is writable");
         let lines = last_lines(&log, 2);
         std::fs::remove_file(&log).expect("just written");
         assert_eq!(lines, ["20 %", "\\u{1b}[2Jtwo three"]);

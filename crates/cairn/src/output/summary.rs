@@ -33,7 +33,8 @@ pub fn impact_lines(impact: &Impact) -> Vec<String> {
 }
 
 pub fn impact_json(impact: &Impact) -> Value {
-    let mut facts = json!({"packages": impact.changed, "seconds": impact.seconds.round() as i64, "untimed": impact.untimed});
+    let seconds = impact.seconds.round() as i64;
+    let mut facts = json!({"packages": impact.changed, "seconds": seconds, "untimed": impact.untimed});
     for (how, key, _) in USES {
         facts[key] = json!(impact.users(how));
     }

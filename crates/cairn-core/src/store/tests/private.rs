@@ -58,7 +58,7 @@ fn a_store_of_somebody_else_is_refused_and_left_alone() {
     assert!(error.hint().is_some_and(|hint| hint.starts_with("export CAIRN_HOME=~root/")));
     assert_eq!(fs::read_dir(&home.0).expect("it is there").count(), 0);
 
-    // Nor is a folder in it that somebody else has made, or a link of theirs.
+    // Nor is a directory in it that somebody else has made, or a link of theirs.
     chown(&home.0, Some(0), None).expect("root can");
     std::os::unix::fs::symlink("/", home.0.join("logs")).expect("writable");
     std::os::unix::fs::lchown(home.0.join("logs"), Some(64_001), None).expect("root can");
@@ -97,7 +97,7 @@ fn trees_that_others_could_change_are_made_again() {
 }
 
 #[test]
-fn a_folder_with_other_things_in_it_keeps_its_mode() {
+fn a_directory_with_other_things_in_it_keeps_its_mode() {
     let home = Home::new("shared");
     fs::write(home.0.join("somebody's file"), "").expect("writable");
     set_mode(&home.0, 0o1777);

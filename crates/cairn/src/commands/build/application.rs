@@ -53,7 +53,7 @@ fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination)
     let contents = || Contents::read(store, &image).map_err(doing("read the image"));
     match to.format {
         Format::Image => image_file::write(store, &names, &to.path, Compression::None).map(drop),
-        Format::Layout => layout::folder(store, &names, &to.path).map_err(doing(&writing)),
+        Format::Layout => layout::directory(store, &names, &to.path).map_err(doing(&writing)),
         Format::Directory => write_directory(&contents()?, &to.path),
         Format::Archive => {
             let contents = contents()?;

@@ -9,7 +9,7 @@ use cairn_publish::repository::Repository;
 use cairn_sign::ceremony::{self, Answers, DEFAULT_PEOPLE, DEFAULT_REPOSITORY, RootAction};
 use cairn_sign::key::{Addition, NewKey, Owner};
 use cairn_sign::policy::{Proposal, ROOT_DAYS};
-use cairn_trust::folder::{Evidence, TrustFiles};
+use cairn_trust::directory::{Evidence, TrustFiles};
 use cairn_trust::people::{People, Role};
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::now;
@@ -34,7 +34,9 @@ pub fn run(workspace: &Workspace, args: &Setup, output: Output) -> Result<()> {
         if !has("trust/policy.toml") {
             if answers.repository.is_none() {
                 output.warn(&format!(
-                    "nobody gave --repository, so votes will name {DEFAULT_REPOSITORY}; changing that later voids them"));
+                    "nobody gave --repository, so votes will name {DEFAULT_REPOSITORY}; \
+                     changing that later voids them"
+                ));
             }
             ceremony::write_policy(
                 workspace.root()?,

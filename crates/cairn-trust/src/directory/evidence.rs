@@ -1,6 +1,6 @@
 //! Where `trust/`, `signatures/` and `snapshots/` are read from.
 
-use super::{FolderError, Result};
+use super::{DirectoryError, Result};
 use crate::bundle::Bundle;
 use crate::people::is_file as is_trusted_name;
 use cairn_core::digest::Digest;
@@ -45,8 +45,8 @@ impl Evidence {
             Evidence::Tree(root) => read(&root.join(path), limit),
             Evidence::Bundle(bundle) => match bundle.files.get(path) {
                 Some(bytes) if bytes.len() <= limit => Ok(bytes.clone()),
-                Some(_) => Err(FolderError::TooLong { path: path.into(), limit }),
-                None => Err(FolderError::Io { path: path.into(), source: io::ErrorKind::NotFound.into() }),
+                Some(_) => Err(DirectoryError::TooLong { path: path.into(), limit }),
+                None => Err(DirectoryError::Io { path: path.into(), source: io::ErrorKind::NotFound.into() }),
             },
         }
     }
@@ -69,7 +69,8 @@ impl Evidence {
             let number = name.parse::<i64>().ok().filter(|n| *n > 0 && n.to_string() == name);
             let path = self.path(directory).join(&name);
             numbers.push(
-                number.ok_or(FolderError::BadRoot { path, problem: "must be a whole number".to_owned() })?,
+                number
+                    .ok_or(DirectoryError::BadRoot { path, problem: "must be a whole number".to_owned() })?,
             );
         }
         numbers.sort_unstable();
@@ -83,7 +84,7 @@ impl Evidence {
         for name in self.signed_packages()? {
             let definitions = self.signed_definitions(&name)?;
             directories
-                .extend(definitions.iter().map(|definition| super::signature_folder(&name, definition)));
+                .extend(definitions.iter().map(|definition| super::signature_directory(&name, definition)));
         }
         let mut paths = Vec::new();
         for directory in directories {
@@ -102,17 +103,17 @@ impl Evidence {
     }
 }
 
-/// Names in a folder, sorted; a folder that is not there is empty.
-fn names(folder: &Path) -> Result<Vec<String>> {
-    let failed = |source| FolderError::Io { path: folder.to_owned(), source };
-    let listing = match fs::read_dir(folder) {
+/// Names in a directory, sorted; a directory that is not there is empty.
+fn names(directory: &Path) -> Result<Vec<String>> {
+    let failed = |source| DirectoryError::Io { path: directory.to_owned(), source };
+    let listing = match fs::read_dir(directory) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
         listing => listing.map_err(failed)?,
     };
     let mut names = Vec::new();
     for entry in listing {
         let name = entry.map_err(failed)?.file_name();
-        names.push(name.into_string().map_err(|n| FolderError::Name(n.to_string_lossy().into_owned()))?);
+        names.push(name.into_string().map_err(|n| DirectoryError::Name(n.to_string_lossy().into_owned()))?);
     }
     names.sort();
     Ok(names)
@@ -121,7 +122,7 @@ fn names(folder: &Path) -> Result<Vec<String>> {
 /// A regular file of at most `limit` bytes, opened once: nobody can swap it between a
 /// check and the reading. Symbolic links are not followed out of the tree.
 fn read(path: &Path, limit: usize) -> Result<Vec<u8>> {
-    let failed = |source| FolderError::Io { path: path.to_owned(), source };
+    let failed = |source| DirectoryError::Io { path: path.to_owned(), source };
     // A link at the end of the path is an error; a pipe must not make the opening wait.
     let flags = OFlags::RDONLY | OFlags::CLOEXEC | OFlags::NOFOLLOW | OFlags::NONBLOCK;
     let file = rustix::fs::open(path, flags, Mode::empty()).map_err(|e| failed(e.into()))?;
@@ -132,7 +133,7 @@ fn read(path: &Path, limit: usize) -> Result<Vec<u8>> {
     let mut bytes = Vec::new();
     file.take(limit as u64 + 1).read_to_end(&mut bytes).map_err(failed)?;
     if bytes.len() > limit {
-        return Err(FolderError::TooLong { path: path.to_owned(), limit });
+        return Err(DirectoryError::TooLong { path: path.to_owned(), limit });
     }
     Ok(bytes)
 }

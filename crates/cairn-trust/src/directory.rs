@@ -9,7 +9,7 @@
 //! snapshots/N/PERSON.KEY.sig                          the whole set at one time
 //! ```
 //!
-//! A folder of signatures belongs to one *definition*, so a dissenting image lies
+//! A directory of signatures belongs to one *definition*, so a dissenting image lies
 //! beside those it contradicts and cannot be overlooked. Names of signature files mean
 //! nothing: who signed what is inside. Files are only ever added, roots included.
 //!
@@ -49,7 +49,7 @@ pub fn signature_limit(directory: &str) -> usize {
 /// Why the trusted files are not used.
 #[derive(Debug, thiserror::Error)]
 #[allow(missing_docs, reason = "the messages say it")]
-pub enum FolderError {
+pub enum DirectoryError {
     #[error("cannot read {path}: {source}", path = path.display())]
     Io { path: PathBuf, source: io::Error },
     #[error("{path} is longer than {limit} bytes", path = path.display())]
@@ -82,7 +82,7 @@ pub enum FolderError {
     Name(String),
 }
 
-type Result<T> = std::result::Result<T, FolderError>;
+type Result<T> = std::result::Result<T, DirectoryError>;
 
 /// What a client keeps of the root that it last accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -117,7 +117,7 @@ impl Trust {
     /// Reads `trust/`. `known` is what was accepted before; `None` is a client's first time, which
     /// takes the newest root on its own word.
     pub fn load(evidence: &Evidence, known: Option<KnownRoot>, now: i64) -> Result<Trust> {
-        let newest = *root_versions(evidence)?.last().ok_or(FolderError::NoRoot)?;
+        let newest = *root_versions(evidence)?.last().ok_or(DirectoryError::NoRoot)?;
         let (root, digest) = read_root(evidence, newest)?;
         let files = TrustFiles::read(evidence)?;
         files.check(&root)?;
@@ -135,7 +135,7 @@ impl Trust {
             cache: Default::default(),
         };
         match trust.follow(known) {
-            Err(error @ FolderError::Root { source: Unaccepted::TooFew { .. }, .. }) => {
+            Err(error @ DirectoryError::Root { source: Unaccepted::TooFew { .. }, .. }) => {
                 // While a renewal collects its signatures, the root before it stays in force.
                 let before =
                     read_root(evidence, newest - 1).ok().filter(|(before, _)| trust.root.renews(before));
@@ -146,7 +146,7 @@ impl Trust {
             followed => followed?,
         }
         let current = roots::check_current(&trust.root, &trust.people, now);
-        current.map_err(|source| FolderError::Root { version: trust.root.version, source })?;
+        current.map_err(|source| DirectoryError::Root { version: trust.root.version, source })?;
         Ok(trust)
     }
 
@@ -165,7 +165,7 @@ impl Trust {
     /// Walks from the root that was known to the newest, one signed step at a time.
     pub(crate) fn follow(&self, known: Option<KnownRoot>) -> Result<()> {
         let newest = self.known.version;
-        let refused = |version| move |source| FolderError::Root { version, source };
+        let refused = |version| move |source| DirectoryError::Root { version, source };
         let Some(known) = known else {
             let signed = self.root_signers(&self.root)?;
             return roots::accept(None, &self.root, &signed).map_err(refused(newest));
@@ -181,7 +181,7 @@ impl Trust {
         };
         let (mut last, digest) = document(known.version)?;
         if digest != known.digest {
-            return Err(FolderError::RootReplaced(known.version));
+            return Err(DirectoryError::RootReplaced(known.version));
         }
         for version in known.version + 1..=newest {
             let (next, _) = document(version)?;
@@ -193,8 +193,12 @@ impl Trust {
     }
 
     fn root_signers(&self, root: &Root) -> Result<Signers> {
-        let found =
-            Found::read(&self.evidence, &root_folder(root.version), &self.keyring, &self.policy.algorithms)?;
+        let found = Found::read(
+            &self.evidence,
+            &root_directory(root.version),
+            &self.keyring,
+            &self.policy.algorithms,
+        )?;
         Ok(root_signers(&found, root, &self.keyring))
     }
 }
@@ -207,18 +211,18 @@ pub fn root_signers(found: &Found, root: &Root, keyring: &Keyring) -> Signers {
 }
 
 /// `signatures/GROUP-NAME/DEFINITION`.
-pub fn signature_folder(name: &Name, definition: &Digest) -> String {
+pub fn signature_directory(name: &Name, definition: &Digest) -> String {
     format!("signatures/{}/{}", name.flat(), definition.hex())
 }
 
 /// `trust/root/N`.
-pub fn root_folder(version: i64) -> String {
+pub fn root_directory(version: i64) -> String {
     format!("trust/root/{version}")
 }
 
 /// `trust/root/N/root.json`.
 pub fn root_file(version: i64) -> String {
-    format!("{}/root.json", root_folder(version))
+    format!("{}/root.json", root_directory(version))
 }
 
 /// The versions of `trust/root`, ascending.
@@ -232,38 +236,38 @@ pub fn read_root(evidence: &Evidence, version: i64) -> Result<(Root, Digest)> {
     let bytes = evidence.read(&root_file(version), MAX_FILE)?;
     match statement::parse(&bytes).map_err(bad_root(&path))? {
         Statement::Root(root) if root.version == version => Ok((root, Digest::of(&bytes))),
-        _ => Err(FolderError::BadRoot {
+        _ => Err(DirectoryError::BadRoot {
             path,
             problem: format!("is not a root document of version {version}"),
         }),
     }
 }
 
-fn bad_root(path: &Path) -> impl Fn(StatementError) -> FolderError + '_ {
-    |error| FolderError::BadRoot { path: path.to_owned(), problem: error.to_string() }
+fn bad_root(path: &Path) -> impl Fn(StatementError) -> DirectoryError + '_ {
+    |error| DirectoryError::BadRoot { path: path.to_owned(), problem: error.to_string() }
 }
 
-impl From<&FolderError> for Failure {
-    fn from(error: &FolderError) -> Failure {
+impl From<&DirectoryError> for Failure {
+    fn from(error: &DirectoryError) -> Failure {
         let failure = Failure::new(Kind::Untrusted, "the trusted files are not used").because(error);
         match error {
-            FolderError::NoRoot => Failure::new(
+            DirectoryError::NoRoot => Failure::new(
                 Kind::Untrusted,
                 "nobody vouches for images in this tree yet, so none can be verified",
             )
             .because(error)
             .suggest("policy setup YOUR-NAME")
             .hint("what that does: docs/team.md, \"The first ceremony\""),
-            FolderError::Files { path, .. } => failure
+            DirectoryError::Files { path, .. } => failure
                 .hint(format!("if nobody meant to change it: git checkout -- trust/{path}"))
                 .hint("otherwise: cairn policy propose --threshold K, then enough people: cairn policy sign"),
-            FolderError::LineEnds(path) => failure
+            DirectoryError::LineEnds(path) => failure
                 .hint(format!("git checkout -- trust/{path}"))
                 .hint("if git converted it, first put the line `* -text` into .gitattributes"),
-            FolderError::Root { source: Unaccepted::Expired | Unaccepted::TooFew { .. }, .. } => {
+            DirectoryError::Root { source: Unaccepted::Expired | Unaccepted::TooFew { .. }, .. } => {
                 failure.suggest("status    # in the team's clone, says who must sign")
             }
-            FolderError::RootReplaced(_) => failure.hint(
+            DirectoryError::RootReplaced(_) => failure.hint(
                 "compare `cairn policy show` with somebody; for another project use a CAIRN_HOME of its own",
             ),
             _ => failure,

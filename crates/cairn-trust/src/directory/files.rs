@@ -1,6 +1,6 @@
 //! The policy, the people and their keys: what a root document lists.
 
-use super::{Evidence, FolderError, Result};
+use super::{DirectoryError, Evidence, Result};
 use crate::envelope::Keyring;
 use crate::people::{Key, People, Person, is_file as is_trusted_name};
 use crate::policy::Policy;
@@ -37,16 +37,16 @@ impl TrustFiles {
                 None => "is not in the root document",
                 Some(digest) if **digest == Digest::of(bytes) => continue,
                 Some(digest) if differs_in_line_ends(bytes, **digest) => {
-                    return Err(FolderError::LineEnds(path.clone()));
+                    return Err(DirectoryError::LineEnds(path.clone()));
                 }
                 Some(_) => "is not what the root document says",
             };
-            return Err(FolderError::Files { path: path.clone(), problem });
+            return Err(DirectoryError::Files { path: path.clone(), problem });
         }
         // Former roots may list an editor's file, which nobody else has.
         let gone = |path: &&&String| !self.0.contains_key(**path) && path.split('/').all(is_trusted_name);
         match listed.keys().find(gone) {
-            Some(path) => Err(FolderError::Files {
+            Some(path) => Err(DirectoryError::Files {
                 path: (*path).clone(),
                 problem: "is in the root document and not in the tree",
             }),
@@ -79,7 +79,7 @@ impl TrustFiles {
         let mut kept = BTreeSet::new();
         for path in self.kept_lists(person, key) {
             let malformed =
-                || FolderError::Files { path: path.clone(), problem: "must have one digest on each line" };
+                || DirectoryError::Files { path: path.clone(), problem: "must have one digest on each line" };
             for line in self.text(&path)?.split_terminator('\n') {
                 kept.insert(line.parse().map_err(|_| malformed())?);
             }
@@ -97,15 +97,16 @@ impl TrustFiles {
         Keyring::load(people, &policy.algorithms, |person, file| {
             let path = format!("keys/{person}/{file}");
             let problem = "is named in person.toml and is not there";
-            self.0.get(&path).cloned().ok_or(FolderError::Files { path, problem })
+            self.0.get(&path).cloned().ok_or(DirectoryError::Files { path, problem })
         })
     }
 
     /// A file's text. Some TOML readers pass over a byte order mark and some do not.
     pub fn text(&self, path: &str) -> Result<&str> {
         let problem = "is missing";
-        let bytes = self.0.get(path).ok_or_else(|| FolderError::Files { path: path.to_owned(), problem })?;
-        let no_text = |problem: String| FolderError::NoText { path: path.to_owned(), problem };
+        let bytes =
+            self.0.get(path).ok_or_else(|| DirectoryError::Files { path: path.to_owned(), problem })?;
+        let no_text = |problem: String| DirectoryError::NoText { path: path.to_owned(), problem };
         match text::utf8(bytes) {
             Ok(text) if text.starts_with('\u{feff}') => {
                 Err(no_text("it begins with a byte order mark".into()))

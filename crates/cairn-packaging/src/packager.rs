@@ -11,7 +11,7 @@ use std::fs::File;
 use std::path::Path;
 
 #[derive(Clone, Copy)]
-pub struct Context<'a> {
+pub struct Packager<'a> {
     /// The directory with `packages/`.
     pub root: &'a Path,
     pub tree: &'a Tree,
@@ -20,7 +20,7 @@ pub struct Context<'a> {
     pub report: &'a (dyn Report + Sync),
 }
 
-impl Context<'_> {
+impl Packager<'_> {
     /// Opens a source, which may be at `location` or at `more` places that `mirrors.tsv` does not have yet.
     pub(crate) fn download(&self, location: &str, more: &[String], checksum: &Digest) -> Result<File> {
         // A tree that names no snapshot archive is not sent there.

@@ -1,6 +1,6 @@
 //! What people have signed about a definition: single statements, and entries of sets.
 
-use super::{Evidence, FolderError, Result, SETS, Trust, signature_folder, signature_limit};
+use super::{DirectoryError, Evidence, Result, SETS, Trust, signature_directory, signature_limit};
 use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
 use crate::policy::Algorithms;
 use crate::quorum::Signed;
@@ -46,7 +46,7 @@ impl Found {
 fn limited_names(evidence: &Evidence, directory: &str) -> Result<Vec<String>> {
     let (names, limit) = (evidence.signature_names(directory)?, signature_limit(directory));
     if names.len() > limit {
-        return Err(FolderError::TooMany { path: evidence.path(directory), limit });
+        return Err(DirectoryError::TooMany { path: evidence.path(directory), limit });
     }
     Ok(names)
 }
@@ -69,7 +69,7 @@ pub(super) struct Cache {
 impl Trust {
     /// What people say of one definition of a package, in either form.
     pub fn signatures(&self, name: &Name, definition: &Digest) -> Result<Arc<Found>> {
-        let directory = signature_folder(name, definition);
+        let directory = signature_directory(name, definition);
         if let Some(found) = self.cache.preloaded.get().and_then(|all| all.get(&directory)) {
             return Ok(found.clone());
         }
@@ -83,7 +83,7 @@ impl Trust {
     pub fn preload(&self, definitions: &[(&Name, &Digest)]) {
         // `signatures` meets any error again, and reports it.
         let read = |(name, definition): &(&Name, &Digest)| {
-            Some((signature_folder(name, definition), self.signatures(name, definition).ok()?))
+            Some((signature_directory(name, definition), self.signatures(name, definition).ok()?))
         };
         self.cache.preloaded.get_or_init(|| {
             parallel::map(definitions, parallel::cpus(), read).into_iter().flatten().collect()
@@ -118,7 +118,7 @@ impl Trust {
 
     fn sets(&self) -> Result<&Sets> {
         let sets = self.cache.sets.get_or_init(|| self.read_sets().map_err(|error| error.to_string()));
-        sets.as_ref().map_err(|why| FolderError::Sets(why.clone()))
+        sets.as_ref().map_err(|why| DirectoryError::Sets(why.clone()))
     }
 
     fn read_sets(&self) -> Result<Sets> {

@@ -1,4 +1,4 @@
-//! Writing into a folder that others read at the same time.
+//! Writing into a directory that others read at the same time.
 
 use cairn_core::digest::{self, Digest};
 use cairn_core::json::Value;
@@ -25,22 +25,22 @@ pub enum Error {
     Image(#[from] cairn_core::image::Error),
 }
 
-/// The published folder. One process at a time writes to it.
+/// The published directory. One process at a time writes to it.
 #[derive(Debug)]
-pub struct Folder {
+pub struct Directory {
     root: PathBuf,
     _lock: File,
-    /// Directories whose entries changed since the last [`Folder::sync`].
+    /// Directories whose entries changed since the last [`Directory::sync`].
     changed: RefCell<BTreeSet<PathBuf>>,
 }
 
-impl Folder {
-    /// The folder at `root`, made if it is not there. Waits for another writer to finish.
-    pub fn open(root: &Path) -> Result<Folder, Error> {
+impl Directory {
+    /// The directory at `root`, made if it is not there. Waits for another writer to finish.
+    pub fn open(root: &Path) -> Result<Directory, Error> {
         fs::create_dir_all(root).map_err(at(root))?;
         let lock = File::open(root).map_err(at(root))?;
         flock(&lock, FlockOperation::LockExclusive).map_err(|errno| at(root)(errno.into()))?;
-        Ok(Folder { root: root.to_owned(), _lock: lock, changed: RefCell::default() })
+        Ok(Directory { root: root.to_owned(), _lock: lock, changed: RefCell::default() })
     }
 
     pub fn path(&self, path: &str) -> PathBuf {
@@ -88,7 +88,7 @@ impl Folder {
         }
     }
 
-    /// Makes `link` another name of `file`, both relative to the folder.
+    /// Makes `link` another name of `file`, both relative to the directory.
     pub(crate) fn link(&self, file: &str, link: &str) -> Result<(), Error> {
         let file = self.path(file);
         if is_same(&file, &self.path(link)).unwrap_or(false) {
