@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 import unittest
 
 from team import CHECKOUT, HOST, SITE, WORLD, Team, free_port
@@ -106,5 +107,6 @@ class Scripts(unittest.TestCase):
 
     def test_a_new_lint_rule_does_not_fail_a_tree_that_passed(self) -> None:
         team = Team()
-        team.run("uma", f"mkdir -p packages/core && cp -r {CHECKOUT}/packages/core/make packages/core")
+        for name in "core/make", "core/workbench":
+            shutil.copytree(CHECKOUT / "packages" / name, WORLD / "uma/packages" / name)
         self.assertRegex(team.run("uma", "cairn lint make"), r"Warning: .*\[second-place\]")
