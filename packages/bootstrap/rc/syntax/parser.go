@@ -123,7 +123,8 @@ func (c *Cursor) Finish() {
 	}
 }
 
-// Parser builds syntax trees by recursive descent.
+// Parser builds syntax trees by recursive descent. Go makes the calls in a composite literal in order, so a node
+// often lists its fields as the grammar does, and its span last.
 type Parser struct {
 	Cursor
 	// Disabled, if set, is given the tokens of each node that the configuration disables.
@@ -275,7 +276,8 @@ func (p *Parser) disables(attrs Attrs) bool { return p.config != nil && attrs.Ha
 
 // appendEnabled parses attributes and the node after them, and appends that unless they disable it.
 func appendEnabled[T any](p *Parser, list *[]T, parse func(Attrs) T) {
-	start, attrs := p.Cursor, p.attrs(false)
+	start := p.Cursor
+	attrs := p.attrs(false)
 	if !p.disables(attrs) {
 		*list = append(*list, parse(attrs))
 		return
