@@ -9,7 +9,8 @@ import (
 )
 
 var anonymous = map[Kind]string{
-	Impl: "impl", Opaque: "opaque", Closure: "closure", ConstBlock: "constant", AnonConst: "constant", TypeParam: "type",
+	Impl: "impl", Opaque: "opaque", Closure: "closure",
+	ConstBlock: "constant", AnonConst: "constant", TypeParam: "type",
 }
 
 // Label returns the name, or for a definition without one, the word that rustc prints in braces.

@@ -84,7 +84,8 @@ func (c *Call) text(arg syntax.Expr) string {
 // library macro with `edition_panic`, such as `debug_assert!`.
 func (c *Call) panicEdition() string {
 	span := c.Where()
-	for span.FromExpansion() && span.Context.Expansion().Macro.Attrs.HasWord("allow_internal_unstable", "edition_panic") {
+	for span.FromExpansion() &&
+		span.Context.Expansion().Macro.Attrs.HasWord("allow_internal_unstable", "edition_panic") {
 		span = span.Context.Expansion().Call
 	}
 	if span.Edition() >= 2021 {

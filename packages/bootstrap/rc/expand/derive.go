@@ -76,7 +76,9 @@ func (d *deriver) reading(trait, signature, body string) []*syntax.Item {
 func (d *deriver) deriveClone(attrs syntax.Attrs) []*syntax.Item {
 	const signature = "clone(&self) -> Self"
 	isCopy := func(path *syntax.Path) bool { return path.Segments[len(path.Segments)-1].Name == "Copy" }
-	derivesCopy := func(attr *syntax.Attr) bool { return isDerive(attr) && slices.ContainsFunc(ListedPaths(attr), isCopy) }
+	derivesCopy := func(attr *syntax.Attr) bool {
+		return isDerive(attr) && slices.ContainsFunc(ListedPaths(attr), isCopy)
+	}
 	hasTypeParams := slices.ContainsFunc(d.item.Generics.Params, isTypeParam)
 	if !d.isUnion && (hasTypeParams || !slices.ContainsFunc(attrs, derivesCopy)) {
 		return d.reading("clone::Clone", signature, d.clone())
@@ -102,7 +104,9 @@ func (d *deriver) deriveDefault() []*syntax.Item {
 		return "$crate::default::Default::default()"
 	})
 	if d.isEnum {
-		return d.impl(trait, method(signature, body))
+		return d.impl(trait, method(signature, strings.Replace(body, "$0", "Self", 1)))
+	} else if variant.Shape == syntax.UnitShape {
+		body += "{}"
 	}
 	return d.impl(trait, method(signature, body), trait)
 }

@@ -155,7 +155,8 @@ func (f *Format) Lower() syntax.Expr {
 	t.text(text)
 	bytes := &syntax.LitExpr{Span: f.Span, Kind: syntax.ByteStrLit, Text: string(t.bytes) + "\x00"}
 	call := f.construct("new", bytes, &syntax.BorrowExpr{Span: f.Span, Operand: pathExpr(f.Span, argsVariable)})
-	return &syntax.Block{Span: f.Span, Stmts: f.bind(t.uses), Tail: &syntax.Block{Span: f.Span, Unsafe: true, Tail: call}}
+	tail := &syntax.Block{Span: f.Span, Unsafe: true, Tail: call}
+	return &syntax.Block{Span: f.Span, Stmts: f.bind(t.uses), Tail: tail}
 }
 
 const argsVariable = "args"

@@ -151,7 +151,7 @@ func specifier(token *syntax.Token) string {
 }
 
 func (r *ruleReader) repetition(c *syntax.Cursor, isInput bool) piece {
-	first := len(r.used)
+	start, first := c.Token, len(r.used)
 	r.depth++
 	repeat := piece{kind: repeatPiece, children: r.pieces(groupContent(c), isInput)}
 	r.depth--
@@ -163,7 +163,17 @@ func (r *ruleReader) repetition(c *syntax.Cursor, isInput bool) piece {
 		c.Expected("`*`, `+` or `?`")
 	}
 	repeat.operator, repeat.variables = c.Next().Text[0], r.used[first:]
+	if r.inMatcher && repeat.token == nil && !slices.ContainsFunc(repeat.children, r.needsInput) {
+		syntax.Fail(start, "the repetition can match without reading a token")
+	}
 	return repeat
+}
+
+func (r *rule) needsInput(p piece) bool {
+	if p.kind == repeatPiece {
+		return p.operator == '+'
+	}
+	return p.kind != variablePiece || r.variables[p.variables[0]].specifier != "vis"
 }
 
 // repeatsTokenTrees reports whether a piece is `$($name)*` or `$($name)+` for a variable that matches token trees.

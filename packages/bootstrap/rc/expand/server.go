@@ -171,7 +171,7 @@ func (e *exchange) receive() (tokens []syntax.Token) {
 		case '(', '[', '{':
 			token = group(token.Span, syntax.Parens+syntax.TokenKind(strings.IndexByte(groupTags, r.tag)), e.receive())
 		case '0':
-			// rustc's parser ignores an invisible group that a procedural macro has made, but not one that it passed on.
+			// An invisible group counts only if it is a fragment that the macro has passed on.
 			content := e.receive()
 			if origin.Kind != syntax.Fragment {
 				tokens = append(tokens, content...)

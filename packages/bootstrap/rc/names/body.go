@@ -266,7 +266,8 @@ func (b *bodyResolver) pattern(pat syntax.Pat) {
 
 func (b *bodyResolver) binding(pat *syntax.IdentPat) defs.Res {
 	if !pat.ByRef && !pat.Mutable && pat.Sub == nil {
-		if res := b.name(pat.Name, valueSpace, false); res.Def != nil && res.Def.Kind != defs.Fn && res.Def.Kind != defs.Static {
+		res := b.name(pat.Name, valueSpace, false)
+		if res.Def != nil && res.Def.Kind != defs.Fn && res.Def.Kind != defs.Static {
 			return res
 		}
 	}

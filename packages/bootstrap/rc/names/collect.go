@@ -70,8 +70,11 @@ func (c *collector) one(node syntax.Node, firstAttr int, at *place) *slot {
 }
 
 func (r *Resolver) newDef(kind defs.Kind, name string, node syntax.Node, parent *defs.Def) *defs.Def {
-	def := &defs.Def{Kind: kind, ID: uint32(len(r.details)), Name: name, Crate: parent.Crate, Parent: parent, Node: node}
-	if r.details = append(r.details, &details{}); node != parent.Node {
+	def := &defs.Def{Kind: kind, Name: name, Crate: parent.Crate, Parent: parent, Node: node}
+	def.ID = uint32(len(r.details))
+	r.details = append(r.details, &details{})
+	// A trait's Self shares the node of the trait.
+	if node != parent.Node {
 		r.defOf[node] = def
 	}
 	return def
@@ -149,7 +152,8 @@ func (r *Resolver) visibility(written syntax.Visibility, home *module) *defs.Def
 	} else if written.In == nil {
 		return nil
 	}
-	found := r.importedModule(&importation{module: home, path: written.In.Segments, glob: true, global: written.In.Global})
+	asGlob := importation{module: home, path: written.In.Segments, glob: true, global: written.In.Global}
+	found := r.importedModule(&asGlob)
 	if found == nil {
 		failUnresolved(written.In)
 	}
@@ -175,7 +179,9 @@ func (c *collector) newModule(s *slot) *module {
 
 func (at *place) childModule() *module {
 	parent := at.module
-	return &module{def: parent.def, parent: parent, crate: parent.crate, expansion: at.expansion, noPrelude: parent.noPrelude}
+	return &module{
+		def: parent.def, parent: parent, crate: parent.crate, expansion: at.expansion, noPrelude: parent.noPrelude,
+	}
 }
 
 func (c *collector) module(s *slot, item *syntax.Item, at *place) {

@@ -5,6 +5,7 @@ package names
 import (
 	"os"
 	"path/filepath"
+	"slices"
 
 	"rc/expand"
 	"rc/syntax"
@@ -12,8 +13,9 @@ import (
 
 // directory says where the files of a module's children are.
 type directory struct {
-	path string // What `#[path]` is relative to.
-	stem string // At the top of a file `a.rs` that is not a root, other children are in `a/` below that.
+	path string   // What `#[path]` is relative to.
+	stem string   // At the top of a file `a.rs` that is not a root, other children are in `a/` below that.
+	open []string // The files of the modules around it.
 }
 
 // enter reads a module's file if it has one, and returns the directory for its children.
@@ -26,7 +28,7 @@ func (d *directory) enter(item *syntax.Item, config *expand.Config) *directory {
 		path = filepath.Join(d.path, path)
 	}
 	if item.Kind.(*syntax.ModItem).Inline {
-		return &directory{path: path}
+		return &directory{path: path, open: d.open}
 	}
 	stem := ""
 	if !explicit {
@@ -36,8 +38,11 @@ func (d *directory) enter(item *syntax.Item, config *expand.Config) *directory {
 			path, stem = path+".rs", item.Name.Name
 		}
 	}
+	if slices.Contains(d.open, path) {
+		syntax.Fail(item, "the module in %s contains itself", path)
+	}
 	parseModule(item, syntax.AddFile(path, expand.ReadFile(item, path)), config)
-	return &directory{filepath.Dir(path), stem}
+	return &directory{filepath.Dir(path), stem, append(slices.Clip(d.open), path)}
 }
 
 func parseModule(item *syntax.Item, file *syntax.File, config *expand.Config) {

@@ -12,8 +12,9 @@ import (
 
 // primitives lets the primitive types be bound like items. These definitions never leave the package.
 var primitives = func() map[string]*defs.Def {
+	const names = "bool char str f16 f32 f64 f128 i8 i16 i32 i64 i128 isize u8 u16 u32 u64 u128 usize"
 	table := map[string]*defs.Def{}
-	for _, name := range strings.Fields("bool char str f16 f32 f64 f128 i8 i16 i32 i64 i128 isize u8 u16 u32 u64 u128 usize") {
+	for _, name := range strings.Fields(names) {
 		table[name] = &defs.Def{Kind: defs.TypeAlias, Name: name}
 	}
 	return table
@@ -127,6 +128,11 @@ func (r *Resolver) dollarCrate(context syntax.Context, m *module) *defs.Def {
 		}
 	}
 	return m.crate.Root
+}
+
+// MacroCrate returns what a `$crate` in a crate stands for.
+func (r *Resolver) MacroCrate(name syntax.Ident, user *defs.Crate) *defs.Crate {
+	return r.dollarCrate(name.Context, r.members(user.Root)).Crate
 }
 
 func isPathKeyword(name string) bool {

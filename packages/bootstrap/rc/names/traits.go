@@ -100,7 +100,8 @@ func (r *Resolver) Accessible(owner *defs.Def, name syntax.Ident, member *defs.D
 		return true
 	}
 	// A member that a `macro` has declared is as accessible to that macro's names as to any other.
-	if origin := name.Context.ForItems().Expansion(); origin == nil || origin == member.Where().Context.ForItems().Expansion() {
+	origin := name.Context.ForItems().Expansion()
+	if origin == nil || origin == member.Where().Context.ForItems().Expansion() {
 		return owner.IsInside(member.VisibleIn)
 	}
 	return r.writtenIn(r.members(owner.Module()), name).def.IsInside(member.VisibleIn)

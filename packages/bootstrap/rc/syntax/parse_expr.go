@@ -107,7 +107,8 @@ func (p *Parser) exprAbove(floor precedence, r restrictions) Expr {
 }
 
 func (p *Parser) rangeExpr(start Span, lo Expr, operator *Token, r restrictions) Expr {
-	return &RangeExpr{Lo: lo, Hi: p.optionalExpr(rangePrecedence, r), Inclusive: !operator.Is(".."), Span: p.since(start)}
+	hi := p.optionalExpr(rangePrecedence, r)
+	return &RangeExpr{p.since(start), lo, hi, !operator.Is("..")}
 }
 
 func (p *Parser) optionalExpr(floor precedence, r restrictions) Expr {

@@ -312,7 +312,8 @@ func (p *Parser) whereClauses(generics *Generics) {
 	for more := p.Eat("where"); more && (p.Token.beginsType() || p.is("#")); more = p.Eat(",") {
 		appendEnabled(p, &generics.Where, func(Attrs) *WhereClause {
 			start := p.Token.Span
-			return &WhereClause{Binder: p.binder(), Subject: p.genericArg(), Bounds: p.colonBounds(), Span: p.since(start)}
+			binder, subject, bounds := p.binder(), p.genericArg(), p.colonBounds()
+			return &WhereClause{p.since(start), binder, subject, bounds}
 		})
 	}
 }

@@ -1,4 +1,4 @@
-// Package syntax reads Rust: source files, token trees, the syntax tree, a parser and a printer.
+// Package syntax reads Rust: source files, token trees, the syntax tree and a parser.
 package syntax
 
 // Edition is a Rust edition, by its year.
