@@ -11,6 +11,7 @@ import (
 )
 
 const usage = `Usage:
+  tools/rc/compare expansion [OPTIONS] CRATES          compare expanded items with rustc's
   tools/rc/compare types [OPTIONS] CRATES [NAME]       compare typed trees with rustc's
   tools/rc/compare macros [OPTIONS] [CRATES]           compare the output of procedural macros that rc has compiled
   tools/rc/progress                                    print the latest count for each step
@@ -32,6 +33,7 @@ var commands = map[string]struct {
 	run         func(w *workspace, first, second string) error
 	least, most int
 }{
+	"expansion":  {(*workspace).compareExpansion, 1, 1},
 	"types":      {(*workspace).compareTypes, 1, 2},
 	"macros":     {(*workspace).compareMacros, 0, 1},
 	"progress":   {(*workspace).progress, 0, 0},

@@ -1,0 +1,119 @@
+// Package expansion compares a crate as rc expands it with the text of `rustc -Zunpretty=expanded`.
+// That text goes through rc's parser. Both trees are then brought into one form, and printed item by item.
+package expansion
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"rc/defs"
+	"rc/names"
+	"rc/oracle/tally"
+	"rc/syntax"
+	"rc/syntax/printer"
+)
+
+// unit is an item without its members, which are units of their own.
+type unit struct{ path, text string }
+
+// Compare adds each difference to the findings, and counts items. It rewrites the crate's tree, which cannot be
+// compiled afterwards.
+func Compare(r *names.Resolver, crate *defs.Crate, theirs *syntax.File, findings tally.Tally) (equal, total int) {
+	n := newNormalizer(r, crate)
+	unmatched, ours := map[unit]int{}, n.units(nil, crate.ID, crate.Root.Item().Kind.(*syntax.ModItem).Items)
+	expected := n.units(nil, crate.ID, parse(theirs, crate))
+	for _, u := range expected {
+		unmatched[u]++
+	}
+	extra := slices.DeleteFunc(ours, func(u unit) bool { unmatched[u]--; return unmatched[u] >= 0 })
+	for _, u := range expected {
+		if unmatched[u]--; unmatched[u] < 0 {
+			equal++
+		} else if i := slices.IndexFunc(extra, func(our unit) bool { return our.path == u.path }); i >= 0 {
+			report(findings, u, extra[i].text)
+			extra = slices.Delete(extra, i, i+1)
+		} else {
+			findings.Add("only rustc has the item", u.path+"\n"+tally.Shorten(u.text, excerpt))
+		}
+	}
+	for _, u := range extra {
+		findings.Add("only rc has the item", u.path+"\n"+tally.Shorten(u.text, excerpt))
+	}
+	return equal, len(expected) + len(extra)
+}
+
+const excerpt = 140
+
+func report(findings tally.Tally, theirs unit, ours string) {
+	same := 0
+	for same < min(len(theirs.text), len(ours)) && theirs.text[same] == ours[same] {
+		same++
+	}
+	around := func(text string) string { return tally.Shorten(text[max(0, same-excerpt/2):], excerpt) }
+	findings.Add(fmt.Sprintf("rustc has %.1q where rc has %.1q", theirs.text[same:], ours[same:]),
+		theirs.path+"\nrustc: "+around(theirs.text)+"\nrc:    "+around(ours))
+}
+
+// parse reads rustc's text, without the two items by which it shows the standard library and its prelude.
+func parse(file *syntax.File, crate *defs.Crate) []*syntax.Item {
+	// rustc prints the output of newer macros as it is, such as `dyn ::core::fmt::Debug`.
+	p := syntax.NewParser(repair(syntax.Lex(file, max(crate.Edition, 2021))), syntax.Span{}, nil)
+	p.InnerAttrs()
+	items := p.Items()
+	if len(items) >= 2 && items[1].Attrs.Has("prelude_import") && !crate.Root.Attrs.Has("no_core") {
+		return items[2:]
+	}
+	return items
+}
+
+// repair removes the pattern of each pattern type, which rustc prints in a form that is not Rust.
+func repair(tokens []syntax.Token) []syntax.Token {
+	out := tokens[:0]
+	for c := syntax.NewCursor(tokens); !c.AtEnd(); {
+		switch token := *c.Next(); {
+		case token.Is("is") && c.Peek(1).Is("null") && c.Eat("!"):
+			c.Next()
+		case token.Is("is") && (c.Token.Is("const") || c.Token.Kind == syntax.LiteralToken || c.Token.Is("..")):
+			for !c.AtEnd() && !c.Token.Is(",") && !c.Token.Is(">") {
+				c.Next()
+			}
+		default:
+			if out = append(out, token); token.Group != nil {
+				token.Group.Tokens = repair(token.Group.Tokens)
+			}
+		}
+	}
+	return out
+}
+
+func (n *normalizer) units(out []unit, parent string, items []*syntax.Item) []unit {
+	for _, item := range items {
+		n.node(item)
+		out = appendUnits(out, parent, item)
+	}
+	return out
+}
+
+func appendUnits(out []unit, parent string, item *syntax.Item) []unit {
+	var members []*syntax.Item
+	name := item.Name.Name
+	switch kind := item.Kind.(type) {
+	case *syntax.MacroItem:
+		return out
+	case *syntax.ModItem:
+		members, kind.Items = kind.Items, nil
+	case *syntax.ForeignItem:
+		members, kind.Items = kind.Items, nil
+	case *syntax.TraitItem:
+		members, kind.Items = kind.Items, nil
+	case *syntax.ImplItem:
+		members, kind.Items = kind.Items, nil
+		name = "<" + strings.TrimSuffix(printer.Print(&syntax.Item{Kind: kind}), " { }") + ">"
+	}
+	out = append(out, unit{parent + "::" + name, printer.Print(item)})
+	for _, member := range members {
+		out = appendUnits(out, parent+"::"+name, member)
+	}
+	return out
+}
