@@ -35,10 +35,12 @@ func TestEveryDifferenceThatMattersIsReported(t *testing.T) {
 		_ = Write(&stored, []*Item{newItem("test::f", printer{}.body(typed(t, c.rustc)))})
 		theirs, err := Read(stored.String())
 		ours, result := typed(t, c.rc), Comparison{Findings: tally.Tally{}}
-		result.Run(theirs, []*defs.Def{ours.Def}, true, func(*defs.Def) (*thir.Body, *syntax.Error) { return ours, nil })
+		result.Run(theirs, []*defs.Def{ours.Def}, true,
+			func(*defs.Def) (*thir.Body, *syntax.Error) { return ours, nil })
 		got := strings.Join(slices.Sorted(maps.Keys(result.Findings)), "; ")
 		if err != nil || got != c.want || (result.Agreeing == 1) != (c.want == "") {
-			t.Errorf("%s against %s: %q with %d agreeing (%v), want %q", c.rc, c.rustc, got, result.Agreeing, err, c.want)
+			t.Errorf("%s against %s: %q with %d agreeing (%v), want %q",
+				c.rc, c.rustc, got, result.Agreeing, err, c.want)
 		}
 	}
 }

@@ -12,7 +12,8 @@ func TestTheMostFrequentCauseComesFirstWhateverItsNames(t *testing.T) {
 	}
 	var report strings.Builder
 	found.Print(&report, 1, 1)
-	if want := "     2 no method _ on _\n         no method `a` on u8\n       and 1 rarer causes\n"; report.String() != want {
+	want := "     2 no method _ on _\n         no method `a` on u8\n       and 1 rarer causes\n"
+	if report.String() != want {
 		t.Errorf("got:\n%swant:\n%s", &report, want)
 	}
 }
