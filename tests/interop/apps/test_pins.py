@@ -4,7 +4,8 @@ import re
 import shutil
 
 from application import ApplicationTest
-from world import BASE, FAKETIME, HOST, TOP, World, signed
+from programs import shifted_clock
+from world import BASE, HOST, TOP, World, signed
 
 
 class Pins(ApplicationTest):
@@ -70,7 +71,7 @@ class Pins(ApplicationTest):
         self.cairn(*build)
         shutil.rmtree(self.world.site)
         self.cairn(*build, "--offline", "--no-cache")
-        self.assertIn("expired", self.cairn(*build, "--offline", status=4, FAKETIME="+31d", **FAKETIME))
+        self.assertIn("expired", self.cairn(*build, "--offline", status=4, **shifted_clock(31)))
 
     def test_an_unreachable_publisher_gives_a_warning(self) -> None:
         self.pinned()

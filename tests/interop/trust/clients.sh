@@ -54,7 +54,7 @@ in_toto_home=${CAIRN_IN_TOTO:-$here/out/test-tools/interop-trust/pip}
 in_toto() {
     local dir manifest=$work/manifest name=${package/\//-}
     export_policy || return
-    dir=$out/test-tools/interop-trust/pip/$name
+    dir=$out/in-toto/$name
     rm -rf "$manifest" && mkdir "$manifest"
     cp "$work/home/ada/store/blobs/sha256/${digest#sha256:}" "$manifest/manifest.json"
     local key
