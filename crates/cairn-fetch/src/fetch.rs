@@ -317,6 +317,7 @@ impl std::fmt::Display for Location {
 }
 
 /// Downloads at most `limit` bytes from an address that the user gave, after those that `part` has.
+#[cfg(feature = "images")]
 pub(crate) fn limited(
     url: &str,
     part: &Path,

@@ -5,6 +5,7 @@
 //! is deleted before anybody can use it.
 #![forbid(unsafe_code)]
 
+#[cfg_attr(not(feature = "index"), allow(dead_code, reason = "only the index reads apt's lists of sources"))]
 mod apt;
 pub mod fetch;
 pub mod git;
