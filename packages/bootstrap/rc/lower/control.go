@@ -14,11 +14,8 @@ func (b *builder) block(dest *mir.Place, e *thir.Expr, k *thir.Block) {
 	if k.Label != nil {
 		b.breaks[k.Label] = target{block: b.NewBlock(), depth: depth, result: dest}
 	}
-	// The statements inside a promoted expression stay in the original body.
-	if !b.promoted {
-		for _, stmt := range k.Stmts {
-			b.statement(stmt)
-		}
+	for _, stmt := range k.Stmts {
+		b.statement(stmt)
 	}
 	// From 2024 on, the temporaries of the tail are dropped before the block's variables.
 	if k.Tail != nil && e.Edition() >= 2024 {

@@ -55,7 +55,11 @@ func (b *builder) into(dest *mir.Place, e *thir.Expr) {
 func hasValue(t *types.Type) bool { return t != types.Unit && t != types.NeverType }
 
 // simplified removes the conversions of a value that need no code.
+// In a promoted constant, it also removes all control flow.
 func (b *builder) simplified(e *thir.Expr) *thir.Expr {
+	for b.promoted && isControlFlow(e) {
+		e = soleOutcome(e)
+	}
 	switch k := e.Kind.(type) {
 	case *thir.Borrow:
 		// `&*p` is p, unless a closure has captured only `*p`.

@@ -59,6 +59,8 @@ impl Drop for Loud { fn drop(&mut self) {} }
 struct Symbol(u32);
 const FIRST: Symbol = Symbol(1);
 const SECOND: Symbol = Symbol(2);
+struct Of<T>(T);
+impl<T> Of<T> { const ONE: usize = 1; const SIZE: usize = core::mem::size_of::<T>(); }
 const ZERO: u8 = 0;
 const NOTHING: Option<Loud> = { let nothing = None; nothing };
 const SOMETHING: Option<Loud> = Some(Loud);
@@ -76,6 +78,9 @@ func TestOnlyConstantsThatCannotFailOrChangeArePromoted(t *testing.T) {
 	for statement, want := range map[string]int{
 		"&[1, 2 + 3, 4 / 2]": 1, "&(FIRST, &ZERO).1": 1, "&[1, 2][n]": 1, "&N": 1, "&two()": 1, "&|| 1": 1,
 		"&None::<UnsafeCell<T>>": 1, "&NOTHING": 1, "&const { one() }": 1, "&mut [0; 0]": 1, "let (ref a,) = (1,)": 1,
+		"&if n == 0 { 1 } else { return; 2 }": 1, "&match n { 0 | 2 => 1, _ => return }": 1, "&loop { break 1 }": 1,
+		"&(n == 0 && return)": 1, "&if true { 1 } else { 2 }": 0, "&'a: { let 0 = n else { break 'a 1 }; 2 }": 0,
+		"&(4 / Of::<T>::ONE)": 1, "&([1, 2][Of::<T>::ONE],)": 1, "&(4 / Of::<T>::SIZE)": 0, "&(4 / N)": 0,
 		"&n": 0, "&(n + 1)": 0, "&(1 / ZERO)": 0, "&([1][1],)": 0, "&one()": 0, "&|| n": 0, "&UnsafeCell(1)": 0,
 		"&Loud": 0, "&SOMETHING": 0, "&mut 1": 0, "&(one as usize)": 0, "let (ref a, ref mut b) = (1, 2)": 0,
 		"let (ref a, b @ (ref mut c,)) = (1, (2,))": 0,

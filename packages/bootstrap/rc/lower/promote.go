@@ -22,7 +22,7 @@ func (b *builder) promotedOrTemporary(e *thir.Expr) *mir.Place {
 	if b.constant || !b.promotable(e) || b.mayHave(b.env, e, b.interiorMutability) {
 		return b.temporary(e)
 	}
-	if !withoutStatements(e) {
+	if !withoutControlFlow(e) { // Its statements and conditions stay in the original body.
 		b.fresh(e)
 	}
 	inner := b.newBuilder(b.Body.Def, e.Type)
@@ -33,9 +33,8 @@ func (b *builder) promotedOrTemporary(e *thir.Expr) *mir.Place {
 	return b.Compute(reference, &mir.Promoted{Type: reference, Body: inner.finish()}).Deref(e.Type)
 }
 
-func withoutStatements(e *thir.Expr) bool {
-	block, ok := e.Kind.(*thir.Block)
-	return (!ok || len(block.Stmts) == 0) && allChildren(e, withoutStatements)
+func withoutControlFlow(e *thir.Expr) bool {
+	return !isControlFlow(e) && allChildren(e, withoutControlFlow)
 }
 
 // promotable reports whether an expression is computed from constants alone, cannot fail, and leaves nothing to drop.
@@ -44,6 +43,10 @@ func (b *builder) promotable(e *thir.Expr) bool {
 }
 
 func (b *builder) promotableOperation(e *thir.Expr) bool {
+	if isControlFlow(e) {
+		outcome := soleOutcome(e)
+		return outcome != nil && b.promotable(outcome)
+	}
 	operands := func() bool { return allChildren(e, b.promotable) }
 	switch k := e.Kind.(type) {
 	case *thir.Literal, *thir.FnItem, *thir.Const, *thir.ConstBlock:
@@ -52,16 +55,14 @@ func (b *builder) promotableOperation(e *thir.Expr) bool {
 		return operands()
 	case *thir.Closure:
 		return len(k.Body.Captures) == 0
-	case *thir.Block:
-		return k.Label == nil && k.Tail != nil && b.promotable(k.Tail)
 	case *thir.Field:
 		return !k.Base.Type.IsUnion() && operands()
 	case *thir.Index:
-		return operands() && b.evaluated(k.Index) != nil && inBounds(b.evaluated(k.Index), k.Base.Type)
+		return operands() && b.knownValue(k.Index) != nil && inBounds(b.knownValue(k.Index), k.Base.Type)
 	case *thir.Cast:
 		return !(isAddress(k.Operand.Type) && e.Type.IsInteger()) && operands()
 	case *thir.Binary:
-		return !isLazy(k.Op) && !isAddress(k.Left.Type) && operands() && b.cannotPanic(k)
+		return !isAddress(k.Left.Type) && operands() && b.cannotPanic(k)
 	case *thir.Call:
 		return k.Callee.Type.Kind == types.FnDef && k.Callee.Type.Def.Attrs.Has("rustc_promotable") && operands()
 	case *thir.Borrow:
@@ -83,12 +84,22 @@ func (b *builder) cannotPanic(k *thir.Binary) bool {
 	if divisionPanics[k.Op] == "" || !t.IsInteger() {
 		return true
 	}
-	divisor := b.evaluated(k.Right)
+	divisor := b.knownValue(k.Right)
 	if divisor != nil && t.Kind == types.Int && *divisor == *integer(t, -1) {
-		dividend := b.evaluated(k.Left)
+		dividend := b.knownValue(k.Left)
 		return dividend != nil && *dividend != *least(t)
 	}
 	return divisor != nil && !divisor.Bits.IsZero()
+}
+
+// knownValue is like evaluated, but also tries a generic constant, which may not use its parameters.
+func (b *builder) knownValue(e *thir.Expr) *mir.Scalar {
+	if k, ok := e.Kind.(*thir.Const); ok && k.Value.Kind == types.Unevaluated && k.Value.Has(types.HasParam) {
+		if value := b.solver.Later.Evaluate(k.Value); value != nil {
+			return &mir.Scalar{Type: e.Type, Bits: value.Bits}
+		}
+	}
+	return b.evaluated(e)
 }
 
 // quality reports whether some values of a type have drop glue, or interior mutability.
@@ -107,15 +118,15 @@ func (l *Lowerer) mayHave(env *solve.Env, e *thir.Expr, has quality) bool {
 	inParts := func() bool { return !allChildren(e, func(part *thir.Expr) bool { return !l.mayHave(env, part, has) }) }
 	inBody := func(def *defs.Def) bool { return l.mayHave(l.solver.Env(items.Root(def)), l.typed(def).Value, has) }
 	switch k := e.Kind.(type) {
-	case *thir.Tuple, *thir.Array, *thir.Repeat, *thir.Field, *thir.Index, *thir.Cast, *thir.Coerce, *thir.If:
+	case *thir.Tuple, *thir.Array, *thir.Repeat, *thir.Field, *thir.Index, *thir.Cast, *thir.Coerce:
 		return inParts()
 	case *thir.Adt:
 		return e.Type.IsUnion() || e.Type.IsLang("unsafe_cell") || l.solver.Items.DropImpl(e.Type.Def) != nil ||
 			inParts()
-	case *thir.Block:
-		return k.Label != nil || l.mayHave(env, k.Tail, has)
-	case *thir.Match:
-		return slices.ContainsFunc(k.Arms, func(arm *thir.Arm) bool { return l.mayHave(env, arm.Body, has) })
+	case *thir.Block, *thir.If, *thir.Match, *thir.Loop:
+		return slices.ContainsFunc(reachedBreaks{}.outcomes(e), func(outcome *thir.Expr) bool {
+			return l.mayHave(env, outcome, has)
+		})
 	case *thir.Var:
 		return l.variableMayHave(env, k.Variable, has)
 	case *thir.ConstBlock:

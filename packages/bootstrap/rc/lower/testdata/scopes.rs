@@ -133,3 +133,12 @@ fn promoted_constants_leave_effects_and_destructors_in_place(log: Log) {
         round += 1;
     }
 }
+
+// Logs 1234
+fn a_promoted_branch_leaves_its_condition_in_place(log: Log) {
+    let two: &'static u8 = &if { log.note(1); false } { return } else { 2 };
+    log.note(*two);
+    let both: &'static (bool, u8) = &(!(*two == 2 || return), loop { log.note(3); break 4 });
+    if !both.0 { log.note(both.1); }
+    log.note(*&match *two { 2 => return, _ => 5 });
+}
