@@ -47,7 +47,7 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"4 our programs on both C libraries", "programs", "gnu musl", "progress programs"},
 	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
 	{"5 library tests", "library", "coretests alloctests", "progress library"},
-	{"6 calls of macros with equal tokens", "macros", "calls", "compare-macros"},
+	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
 }
 
 func (w *workspace) progress(_, _ string) error {

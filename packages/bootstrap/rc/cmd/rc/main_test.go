@@ -2,25 +2,34 @@ package main
 
 import (
 	"os"
-	"os/exec"
-	"path/filepath"
-	"slices"
+	"strings"
 	"testing"
+
+	"rc/minicore"
 )
 
-func TestAProgramRunsOnTheRealStandardLibrary(t *testing.T) {
-	if os.Getenv("RC_TEST_STD") == "" {
-		t.Skip("it needs Rust's source and LLVM: run tools/rc/prepare, then set RC_WORK and RC_TEST_STD=1")
-	}
-	for _, options := range [][]string{{"-O"}, {"-musl"}} {
-		program := filepath.Join(t.TempDir(), "runtime")
-		build := []string{"build", "-crates", "../../crates.tsv", "-cache", t.TempDir(), "-o", program}
-		if err := parse(slices.Concat(build, options, []string{"testdata/runtime.rs"})).run(); err != nil {
-			t.Fatal(options, describe(err))
+func TestAFailedCommandSaysWhy(t *testing.T) {
+	t.Setenv("RC_WORK", "")
+	t.Chdir(t.TempDir())
+	for name, text := range map[string]string{
+		"crates.tsv": "core\tcore\tlib\t2024\tcore.rs\t-\t-\t-\napp\tapp\tbin\t2024\tapp.rs\t-\tcore\t-\n",
+		"core.rs":    minicore.Source,
+		"app.rs":     "#![no_std] #![no_main] #[unsafe(no_mangle)] fn wrong() -> u8 { true }",
+	} {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
 		}
-		output, err := exec.Command(program, "a", "b").CombinedOutput()
-		if err != nil || string(output) != `{(1, "a"), (2, "b")}`+"\n" {
-			t.Errorf("%s: %v\n%s", options, err, output)
+	}
+	for line, want := range map[string]string{
+		"check app":                        "-source DIRECTORY",
+		"check -source . -crates none app": "cannot read the crate table",
+		"check -source . app":              "1 failed",
+		"check -source . app absent":       `contains "absent"`,
+		"build -source . core":             "no function `main`",
+		"build -source . app":              "-traps FILE\napp::wrong",
+	} {
+		if err := parse(strings.Fields(line)).run(); err == nil || !strings.Contains(describe(err), want) {
+			t.Errorf("rc %s: got %v, want %q", line, err, want)
 		}
 	}
 }

@@ -75,6 +75,7 @@ fn programs_know_about_themselves() {
     #[track_caller]
     fn caller() -> u32 { Location::caller().line() }
     assert_eq!(caller(), line!());
+    assert_eq!(std::env::args().count(), 1);
     assert_eq!(type_name::<Vec<&Counting>>(), "alloc::vec::Vec<&runtime::Counting>");
 }
 
@@ -84,6 +85,6 @@ fn main() {
     c_gets_its_arguments();
     threads_have_their_own_locals();
     programs_know_about_themselves();
-    let arguments: HashMap<_, _> = std::env::args().enumerate().skip(1).collect();
-    println!("{:?}", BTreeSet::from_iter(arguments));
+    let numbers: HashMap<_, _> = (0..40).map(|n| (n % 25, n)).collect();
+    assert!(BTreeSet::from_iter(numbers.into_values()).into_iter().eq(15..40));
 }
