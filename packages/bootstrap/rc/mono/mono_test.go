@@ -35,6 +35,13 @@ func TestTypeNamesAreSpelledAsRustcDoes(t *testing.T) {
 	}
 }
 
+func TestAConstructorIsNotNamedLikeItsStruct(t *testing.T) {
+	p, find := load(t, "struct S(u8);")
+	if got := p.TypeName(types.NewFnDef(find("S").Def, nil)); got != "test::S::{{constructor}}" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestVirtualCallsAndUpcastsReachTheRightImpl(t *testing.T) {
 	p, find := load(t, `
 		trait Get<T> { fn sized(self) where Self: Sized {} fn get(&self) {} fn never(&self) where u8: Both {} }

@@ -14,8 +14,10 @@ import (
 // TypeName returns a type's name with full paths.
 func (p *Program) TypeName(t *types.Type) string {
 	switch t.Kind {
-	case types.Adt, types.Foreign, types.FnDef:
+	case types.Adt, types.Foreign:
 		return p.pathName(t.Def, t.Args)
+	case types.FnDef:
+		return p.pathName(t.Def, t.Args) + when(t.Def.Kind != defs.Fn, "::{{constructor}}")
 	case types.Closure:
 		return p.pathName(t.Def, t.ParentArgs())
 	case types.Ref:
