@@ -26,6 +26,9 @@ func (g *Generator) address(user *Symbol, target any) register {
 		return g.address(user, g.program.VtableMemory(target))
 	}
 	memory := target.(*mono.Memory)
+	if len(memory.Bytes) == 0 { // As in rustc, its address is its alignment.
+		return literal(layout.Scalar{Size: layout.Word, Class: layout.Pointer}, syntax.U128(uint64(memory.Align)))
+	}
 	if g.symbols[memory] == nil {
 		g.symbols[memory] = g.defineMemory(memory, fmt.Sprintf("%s.%d", user.Name, len(user.uses)))
 	}

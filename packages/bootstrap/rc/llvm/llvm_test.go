@@ -24,6 +24,7 @@ func TestCodeMeansWhatTheSourceSays(t *testing.T) {
 		{"a saturating cast", "fn f(a: f32) -> u8 { a as u8 }", "fptoui.sat", "alloca"},
 		{"NaN differs from itself", "fn f(a: f64) -> bool { a != a }", "fcmp une", "icmp"},
 		{"a borrowed local", "fn f(a: u8) -> u8 { *&a }", "alloca", "memcpy"},
+		{"an empty constant", "fn f() -> &'static [u32; 0] { &[] }", `inttoptr \(i64 4 `, "constant"},
 		{"a cyclic static", "static S: L = L(&S); struct L(&'static L);", `<\{ptr @_test.S`, "constant"},
 		{
 			"a branch on a constant",
