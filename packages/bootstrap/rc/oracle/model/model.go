@@ -58,7 +58,8 @@ func (b *Builder) Standard() []*crates.Spec {
 // Program returns the command that compiles one file on our standard library.
 func (b *Builder) Program(crate *crates.Spec, output string) (*exec.Cmd, error) {
 	r, err := b.rule(unit{Spec: crate}, output)
-	return exec.Command(b.Rustc, slices.Concat(r.arguments[1:], linkOptions, []string{"-o", output})...), err
+	emit := []string{"--emit=link=" + output, "--out-dir=" + filepath.Dir(output), "-Ccodegen-units=1"}
+	return exec.Command(b.Rustc, slices.Concat(r.arguments[1:], linkOptions, emit)...), err
 }
 
 // Build compiles a crate, and returns the path of the result.

@@ -65,9 +65,18 @@ func (t Test) Judge(batch *Batch, program string, control func(Test, string) err
 		return Result{Passed, trap}
 	case trap != "" && strings.Contains(err.Error(), trapMessage):
 		return Result{NotCompiled, trap}
-	case control(t, program) == nil && t.run(program) != nil:
+	case t.failsWith(control, program):
 		return Result{Omitted, err.Error()}
 	default:
 		return Result{Wrong, err.Error()}
 	}
+}
+
+// failsWith reports whether another compiler makes a new program, which then fails.
+func (t Test) failsWith(compile func(Test, string) error, program string) bool {
+	if os.Remove(program) != nil || compile(t, program) != nil {
+		return false
+	}
+	_, err := os.Stat(program)
+	return err == nil && t.run(program) != nil
 }

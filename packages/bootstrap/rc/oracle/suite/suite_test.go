@@ -35,11 +35,14 @@ func TestAMiscompilationIsNeverTakenForSomethingElse(t *testing.T) {
 		{"echo wrong", "echo right", Wrong},
 		{"echo right; exit 1", "echo right", Wrong},
 		{"exit 1", "", Wrong},
+		{"exit 1", "no program", Wrong},
 		{"exit 1", "exit 1", Omitted},
 	} {
 		control := func(_ Test, program string) error {
 			if c.rustc == "" {
 				return errors.New("rustc refuses it")
+			} else if c.rustc == "no program" {
+				return nil
 			}
 			return os.WriteFile(program, []byte("#!/bin/sh\n"+c.rustc), 0o755)
 		}
