@@ -232,11 +232,20 @@ func (b *builder) adt(t *types.Type, k *thir.Adt) mir.Rvalue {
 
 // repeat lowers `[elem; N]`. With a length of 0, the element is dropped at once unless it is a constant.
 func (b *builder) repeat(t *types.Type, elem *thir.Expr) mir.Rvalue {
-	if isEmptyArray(t) && b.constantOperand(elem) == nil {
+	if isEmptyArray(t) && !b.isCoercedConstant(elem) {
 		b.Emit(&mir.Drop{Place: b.fresh(elem)})
 		return &mir.Aggregate{}
 	}
 	return &mir.Repeat{Elem: b.operand(elem)}
+}
+
+// isCoercedConstant reports whether an expression is a constant, apart from unsizing.
+func (b *builder) isCoercedConstant(e *thir.Expr) bool {
+	e = b.simplified(e)
+	if k, ok := e.Kind.(*thir.Coerce); ok && k.Coercion == thir.Unsize {
+		return b.isCoercedConstant(k.Operand)
+	}
+	return b.constantOperand(e) != nil
 }
 
 func (b *builder) call(dest *mir.Place, e *thir.Expr, k *thir.Call) {

@@ -101,6 +101,8 @@ func TestGraphsHaveTheChecksThatAreNeededAndNoMore(t *testing.T) {
 		{"switch", 3, "(n: [u8; 3]) { if let [1 | 2, 3 | 4, 5 | 6] = n {} }"},
 		{"drop", 0, "<T>(x: Option<T>) -> Option<T> { Some(x?) }"},
 		{"drop", 0, "<T: Copy>(x: T) {}"},
+		{"drop", 0, "() -> [Box<[u8]>; 0] { const B: Box<[u8; 1]> = loop {}; [B as Box<[u8]>; 0] }"},
+		{"drop", 1, "(b: Box<[u8; 1]>) -> [Box<[u8]>; 0] { [b; 0] }"},
 		{": bool", 0, "<T>(x: T, n: u8) -> Option<T> { if let 0 = n { return None; } Some(x) }"},
 		{": bool", 1, "<T>(x: T, n: u8) { if let 0 = n { drop(x); } }"},
 		{"= const", 1, "<T>() { const { one(); } }"},
