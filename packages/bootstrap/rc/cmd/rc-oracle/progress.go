@@ -37,23 +37,23 @@ func (w *workspace) record(measure, subject string, c count) error {
 	return os.WriteFile(w.path("results", measure, subject), line, 0o644)
 }
 
-// steps lists what is measured. Its subjects are separated by spaces, and "*" is every crate.
+// steps lists what is measured. Its subjects are separated by commas, and "*" is every crate.
 var steps = []struct{ title, measure, subjects, command string }{
 	{"1 crates of the model", "model", "crates", "model"},
 	{"2 items that expand as in rustc", "expansion", "*", "compare expansion all"},
 	{"2 signatures that resolve", "signatures", "*", "progress signatures all"},
-	{"3 bodies of core, alloc and std that agree", "types", "core alloc std", "compare types core,alloc,std"},
+	{"3 bodies of core, alloc and std that agree", "types", "core,alloc,std", "compare types core,alloc,std"},
 	{"  bodies of all crates that agree", "types", "*", "compare types all"},
-	{"4 our programs on both C libraries", "programs", "gnu musl", "progress programs"},
+	{"4 our programs on both C libraries", "programs", "gnu,musl", "progress programs"},
 	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
-	{"5 library tests", "library", "coretests alloctests", "progress library"},
+	{"5 library tests", "library", "coretests on gnu,alloctests on gnu", "progress library"},
 	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
 }
 
 func (w *workspace) progress(_, _ string) error {
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	for _, step := range steps {
-		subjects := strings.Fields(step.subjects)
+		subjects := strings.Split(step.subjects, ",")
 		if step.subjects == "*" {
 			subjects = nil
 			for _, crate := range w.builder.Table {
