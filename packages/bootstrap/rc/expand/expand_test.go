@@ -48,6 +48,7 @@ func TestDeclarativeMacrosMatchAndRepeatAsInRustc(t *testing.T) {
 		{"($n:literal) => { ${concat(E, $n)} }", "0042", "E0042;"},
 		{"($v:vis $n:ident) => { macro_rules! $n { ($x:ident) => { $v struct $x; } } $n!(S); }", "n", "struct S;"},
 		{"() => { line!() }\n\n", "", "3u32;"},
+		{"() => {}; (a) => { { { b } m!(); } }", "a", "{ { b }; };"},
 		{"(a) => {}", "b", "no rule of the macro `m` matches"},
 		{"() => { m!(); }", "", "the expansion of `m` does not end"},
 		{"($($(a)?)*) => {}", "", "the repetition can match without reading a token"},

@@ -118,12 +118,15 @@ func (c *Call) One(call *syntax.MacroCall) (node syntax.Node) {
 func (c *Call) Items(call *syntax.MacroCall) []*syntax.Item { return c.output(call).Items() }
 
 // Stmts expands a call for statements. A semicolon after the call goes to the last of them.
+// If there is none, it becomes a statement without an expression, so that the one before is not the block's tail.
 func (c *Call) Stmts(call *syntax.ExprStmt) []syntax.Stmt {
 	stmts := c.output(syntax.StmtMacro(call)).Stmts()
 	if len(stmts) > 0 {
 		if last, ok := stmts[len(stmts)-1].(*syntax.ExprStmt); ok {
 			last.Semicolon = last.Semicolon || call.Semicolon
 		}
+	} else if call.Semicolon {
+		return []syntax.Stmt{&syntax.ExprStmt{Semicolon: true}}
 	}
 	return stmts
 }

@@ -214,6 +214,11 @@ func (w *interior) field(field *syntax.Field) *defs.Def {
 	return def
 }
 
+func isEmpty(stmt syntax.Stmt) bool {
+	written, ok := stmt.(*syntax.ExprStmt)
+	return ok && written.Expr == nil
+}
+
 func isItem(stmt syntax.Stmt) bool {
 	_, ok := stmt.(*syntax.Item)
 	return ok
@@ -231,6 +236,7 @@ func (w *interior) block(block *syntax.Block) {
 	inside.module, inside.directory = w.at.childModule(), &directory{path: w.at.directory.path, open: w.at.directory.open}
 	inside.module.isBlock = true
 	block.SetStmts(w.stmts(block.Stmts[:0], w.collect(block.Stmts, inside, inside.module)))
+	block.Stmts = slices.DeleteFunc(block.Stmts, isEmpty)
 	if slices.ContainsFunc(block.Stmts, isItem) {
 		w.blocks[block] = inside.module
 	}
