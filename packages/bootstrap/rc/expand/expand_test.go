@@ -49,6 +49,7 @@ func TestDeclarativeMacrosMatchAndRepeatAsInRustc(t *testing.T) {
 		{"($v:vis $n:ident) => { macro_rules! $n { ($x:ident) => { $v struct $x; } } $n!(S); }", "n", "struct S;"},
 		{"() => { line!() }\n\n", "", "3u32;"},
 		{"() => {}; (a) => { { { b } m!(); } }", "a", "{ { b }; };"},
+		{"($($a:ident)*; $b:ident) => { stringify!($($a,)* $b $(,$a)*) }", "a; b", `"a, b, a";`},
 		{"(a) => {}", "b", "no rule of the macro `m` matches"},
 		{"() => { m!(); }", "", "the expansion of `m` does not end"},
 		{"($($(a)?)*) => {}", "", "the repetition can match without reading a token"},

@@ -31,6 +31,8 @@ func (t *transcriber) mark(written *syntax.Token) syntax.Token {
 		t.before, t.marked = token.Context, t.Expansion.Mark(token.Context, t.Macro.transparency)
 	}
 	token.Context = t.marked
+	// rustc forgets the spacing of a macro's body. rc needs it for the messages of `assert!`, but not after separators.
+	token.Joint = token.Joint && !token.Is(",") && !token.Is(";")
 	return token
 }
 
