@@ -84,11 +84,12 @@ class Scripts(unittest.TestCase):
                 for value in said.splitlines():
                     self.assertIsInstance(json.loads(value), (dict, list))
 
-    def test_a_file_name_means_the_same_to_export_and_pull(self) -> None:
+    def test_image_files_keep_their_released_formats(self) -> None:
         team = Team()
-        for name in "a.tar", "a.tgz":
-            team.run("ada", f"cairn export --local app {name} && cairn pull app --from {SITE} -o pulled/{name}")
-            team.run("ada", f"cmp {name} pulled/{name}")
+        team.run("ada", "cairn export --local app a.tar")
+        for name in "a.tgz", "a.oci":
+            team.run("ada", f"cairn export --local app {name} && gzip -d <{name} | cmp a.tar -")
+            team.run("ada", f"cairn pull app --from {SITE} -o pulled/{name} && cmp a.tar pulled/{name}")
         team.run("ada", f"cairn pull app --from {SITE} -o /dev/stdout | cmp a.tar -")
 
     def test_a_mirror_with_damaged_signatures_does_not_block_the_next(self) -> None:

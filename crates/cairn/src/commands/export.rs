@@ -25,7 +25,8 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     let registry = if args.local { layout::LOCAL } else { "" };
     let (image, file) = (built.record.image, args.file.display());
     let named = [(format!("{registry}{reference}"), image)];
-    if let Some(bytes) = image_file::write(&engine.store, &named, &args.file, Compression::Gzip)? {
+    let compression = Compression::named_by(&args.file).unwrap_or(Compression::Gzip);
+    if let Some(bytes) = image_file::write(&engine.store, &named, &args.file, compression)? {
         output.note(&format!("{file}: {reference}, {}", size(bytes)));
     }
     if to_pipe {

@@ -21,7 +21,7 @@ pub enum Compression {
 
 impl Compression {
     /// What a file's name asks for, if anything.
-    fn named_by(path: &Path) -> Option<Compression> {
+    pub fn named_by(path: &Path) -> Option<Compression> {
         if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("tar")) {
             Some(Compression::None)
         } else if path.to_string_lossy().ends_with("gz") {
@@ -40,15 +40,14 @@ pub fn is_stdout(path: &Path) -> bool {
     path == Path::new("-") || is_link_to_it
 }
 
-/// Writes images with their names. The file's name decides the compression. Where it says nothing, each command
-/// keeps the `default` that it was released with.
+/// Writes images with their names. Scripts rely on the compression that each command was released with.
 pub fn write(
     store: &Store,
     images: &[(String, Digest)],
     path: &Path,
-    default: Compression,
+    compression: Compression,
 ) -> Result<Option<u64>> {
-    write_with(path, |out| match Compression::named_by(path).unwrap_or(default) {
+    write_with(path, |out| match compression {
         Compression::None => layout::export_tar(store, images, out),
         Compression::Gzip => layout::export(store, images, out),
     })
@@ -102,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_name_means_the_same_format_to_every_command() {
+    fn a_name_means_the_same_format_to_export_and_build() {
         let (plain, gzip) = (Some(Compression::None), Some(Compression::Gzip));
         for (name, format) in [
             ("a.tar", plain),

@@ -52,7 +52,10 @@ fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination)
     let image = layout::image(store, &record.image).map_err(doing("read the image"))?;
     let contents = || Contents::read(store, &image).map_err(doing("read the image"));
     match to.format {
-        Format::Image => image_file::write(store, &names, &to.path, Compression::None).map(drop),
+        Format::Image => {
+            let compression = Compression::named_by(&to.path).unwrap_or(Compression::None);
+            image_file::write(store, &names, &to.path, compression).map(drop)
+        }
         Format::Layout => layout::directory(store, &names, &to.path).map_err(doing(&writing)),
         Format::Directory => write_directory(&contents()?, &to.path),
         Format::Archive => {
