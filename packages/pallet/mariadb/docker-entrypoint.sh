@@ -3,33 +3,40 @@
 # other commands run unchanged.
 set -eo pipefail
 . /usr/libexec/service.sh
-. /usr/libexec/mariadb-first-start.sh
+. /usr/libexec/mariadb/accounts.sh
+. /usr/libexec/mariadb/binary-logs.sh
+. /usr/libexec/mariadb/first-start.sh
+. /usr/libexec/mariadb/init-files.sh
+. /usr/libexec/mariadb/server.sh
+. /usr/libexec/mariadb/upgrade.sh
 
 case ${1-} in '' | -*) set -- mariadbd "$@" ;; esac
 case ${1##*/} in mariadbd | mysqld) ;; *) exec "$@" ;; esac
 case " $* " in *' --help '* | *' -? '* | *' --version '* | *' -V '* | *' --print-defaults '*) exec "$@" ;; esac
 
-data=$("$@" --verbose --help --log-warnings=0 | sed -n 's,^datadir  *\(.*\)/$,\1,p') || fail "the server refuses its settings"
 if [ "$(id -u)" = 0 ]; then
-    mkdir -p "$data"
-    find "$data/" ! -user mysql -exec chown -h mysql {} +
-    read_settings
+    read_server_settings "$@"
+    mkdir -p "$DATADIR"
+    find "$DATADIR/" ! -user mysql -exec chown -h mysql {} +
+    chown mysql /run/mysqld 2>/dev/null || : # it may be a volume, or read-only
+    read_settings                            # secrets may be readable only by root
     exec su-exec mysql "$0" "$@"
 fi
 
-for name in AUTO_UPGRADE DISABLE_UPGRADE_BACKUP; do
-    ignored "MARIADB_$name" 'Make a backup, then run mariadb-upgrade.'
-done
-for name in HEALTHCHECK_GRANTS MASTER_{HOST,PORT} MYSQL_LOCALHOST_{USER,GRANTS} REPLICATION_{USER,PASSWORD,PASSWORD_HASH}{,_FILE} USER_HOST; do
-    ignored "MARIADB_$name" 'Put the SQL statement in /docker-entrypoint-initdb.d.'
-done
 require_writable /tmp
-require_writable "$data"
-check_volume fail "$data" /var/lib/mysql /var/lib/mariadb "$data/data"
-# Clients look for the socket in /tmp, which a read-only container has too.
-if [ -w /run/mysqld ]; then
-    export MYSQL_UNIX_PORT=${MYSQL_UNIX_PORT:-/run/mysqld/mysqld.sock}
-    [ "$MYSQL_UNIX_PORT" = /tmp/mysql.sock ] || ln -sf "$MYSQL_UNIX_PORT" /tmp/mysql.sock
-fi
+choose_socket
+read_server_settings "$@"
+require_writable "$DATADIR"
+check_volume fail "$DATADIR" /var/lib/mysql /var/lib/mariadb "$DATADIR/data"
+
+# healthcheck.sh cannot see the server's options.
+rm -f /tmp/mariadb.address
+printf '%s\n' "$DATADIR" "$SOCKET" "$PORT" >/tmp/mariadb.address
+
+trap 'exit 143' INT TERM
 run_first_start_if_needed "$@"
+choose_log_options "$@"
+set -- "$@" "${log_options[@]}"
+upgrade_if_needed "$@"
+unset {MARIADB,MYSQL}_{,ROOT_,REPLICATION_}PASSWORD{,_HASH}
 exec "$@"

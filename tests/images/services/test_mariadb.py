@@ -1,10 +1,17 @@
 import hashlib
 
-from containers import LOCKED_DOWN, ServiceTest, sql_files
+from containers import LOCKED_DOWN, Container, ServiceTest, sql_files
 
 SETTINGS = ("--env=MARIADB_ROOT_PASSWORD=secret", "--env=MARIADB_DATABASE=shop")
 INIT = "/docker-entrypoint-initdb.d"
 SQL = "mariadb -uroot -psecret -Dshop -Ne"
+QUICK = (*SETTINGS, "--env=MARIADB_INITDB_SKIP_TZINFO=1")
+REPLICATION = ("--env=MARIADB_REPLICATION_USER=copy", "--env=MARIADB_REPLICATION_PASSWORD=word")
+REPLICA = ("--server-id=2", "--port=3307")
+
+
+def sql(server: Container, query: str) -> str:
+    return server.exec(*SQL.split(), query)
 
 
 class MariaDB(ServiceTest):
@@ -55,7 +62,7 @@ class MariaDB(ServiceTest):
         query = "SELECT group_concat(n), hour(convert_tz('2000-01-01', 'UTC', 'Asia/Tokyo')) FROM t"
         answer = server.exec("mariadb", "-h127.0.0.1", "-uowner", "-pit's \\ long", "-Ne", query, "my shop")
         self.assertEqual(answer, "1,2,3,4,5\t9")
-        for message in ("6.dump is ignored", "AUTO_UPGRADE has no effect", "GENERATED ROOT PASSWORD: .{32}"):
+        for message in ("6.dump is ignored", "upgrade not required", "GENERATED ROOT PASSWORD: .{32}"):
             self.assertRegex(server.logs(), message)
 
     def test_hashed_passwords_and_the_root_host_keep_others_out(self) -> None:
@@ -85,3 +92,99 @@ class MariaDB(ServiceTest):
         source = "MASTER_HOST = '127.0.0.1', MASTER_PORT = 3306, MASTER_USER = 'root', MASTER_SSL = 0"
         replica.exec("mariadb", "-uroot", "-e", f"CHANGE MASTER TO {source}; START REPLICA")
         self.assertEqual(replica.until("mariadb -uroot -Ne 'SELECT * FROM shop.t'"), "42")
+
+    def old_volume(self, name: str) -> str:
+        """Debian's MariaDB 11.8 wrote these with --log-bin: under the scripts of our release, or the official ones.
+
+        Each has the rows 1, 2 and 3 in shop.t. The official replica follows the official primary.
+        """
+        return f"--volume={self.released_volume(name, 'a086390')}:/var/lib/mysql"
+
+    def test_a_replica_loses_no_row_after_a_switch_from_the_official_image(self) -> None:
+        primary = self.start(self.old_volume("mariadb-official"), command=["--log-bin", "--expire-logs-days=0"])
+        for n in range(4, 13):
+            sql(primary, f"INSERT INTO t VALUES ({n})")
+        replica = self.start(self.old_volume("mariadb-official-replica"), command=REPLICA, beside=primary)
+        replica.until(f"{SQL} 'SELECT max(n) FROM t' | grep 12")
+        self.assertEqual(sql(replica, "SELECT count(*) FROM t"), "12")
+        self.assertEqual(sql(primary, "SELECT @@binlog_expire_logs_seconds"), "0")
+        for server in (primary, replica):
+            self.assertNotIn("mariadb-", server.sh("ls /var/lib/mysql"))
+            self.assertEqual(server.sh("cat /tmp/mariadb.pid"), "1")
+
+    def test_a_released_volume_keeps_all_its_binary_logs(self) -> None:
+        volume = self.old_volume("mariadb")
+        for upgrade in (0, 1, 0):
+            server = self.start(volume, f"--env=MARIADB_AUTO_UPGRADE={upgrade}", command=["--log-bin", "--port=3307"])
+            query = "SELECT count(*), @@gtid_binlog_pos, @@binlog_expire_logs_seconds FROM t"
+            self.assertEqual(sql(server, query), "3\t0-1-2\t0")
+            self.assertIn("mariadb-bin.000001", sql(server, "SHOW BINARY LOGS"))
+            server.sh("healthcheck.sh --su-mysql --connect --innodb_initialized")
+            self.stop(server)
+        self.assertNotIn("Access denied", server.logs())
+
+    def test_a_volume_with_logs_of_both_names_continues_the_newer(self) -> None:
+        volume = self.old_volume("mariadb")
+        self.stop(self.start(volume, command=["--log-bin", "--pid-file=/tmp/mysqld.pid"]))
+        server = self.start(volume, command=["--log-bin"])
+        self.assertIn("mysqld-bin.000002", sql(server, "SHOW BINLOG STATUS"))
+        self.assertIn("may have skipped rows", server.logs())
+
+    def test_a_new_replica_gets_the_database_and_reports_when_it_stops(self) -> None:
+        user = ("--env=MARIADB_USER=ann", "--env=MARIADB_PASSWORD=word")
+        table = self.mount(INIT, {"1.sql": "CREATE TABLE t AS SELECT 42"})
+        primary = self.start(*QUICK, *REPLICATION, *user, table, command=["--log-bin"])
+        self.assertEqual(sql(primary, "SELECT @@binlog_expire_logs_seconds"), "864000")
+        settings = ["DATABASE=", "MASTER_HOST=127.0.0.1", "HEALTHCHECK_GRANTS=REPLICA MONITOR"]
+        options = [*QUICK, *REPLICATION, *user, *(f"--env=MARIADB_{setting}" for setting in settings)]
+        replica = self.start(*options, command=REPLICA, beside=primary)
+        self.assertEqual(replica.until("mariadb -uann -pword -Ne 'SELECT * FROM shop.t'"), "42")
+        check = "healthcheck.sh --replication_sql --replication_seconds_behind_master 0 --replication"
+        replica.until(check)
+        sql(replica, "STOP REPLICA")
+        self.assertRaisesRegex(AssertionError, "--replication failed", replica.sh, check)
+        self.refuses("needs an account", *QUICK, "--env=MARIADB_MASTER_HOST=127.0.0.1")
+
+    def test_an_account_is_limited_to_its_host_and_database(self) -> None:
+        settings = ["USER=ann", "PASSWORD=word", "USER_HOST=localhost", "DATABASE=a_%"]
+        server = self.start(*QUICK, *(f"--env=MARIADB_{setting}" for setting in settings))
+        server.sh("mariadb -uann -pword a_%")
+        for attempt in ("-h127.0.0.1", "-e 'CREATE DATABASE a_b'", "-e 'CREATE DATABASE `ab%`'"):
+            self.assertRaisesRegex(AssertionError, "Access denied", server.sh, f"mariadb -uann -pword {attempt}")
+        self.assertNotIn("secret", server.sh("cat /proc/1/environ"))
+
+    def test_ordinary_settings_do_not_break_the_first_start(self) -> None:
+        script = r"""set -u; mysql_note "$PORT"; text=$(docker_sql_escape_string_literal "it's \\")
+            "${mysql[@]}" -e "CREATE TABLE t AS SELECT '$text' a; COMMIT" """
+        client = "[client]\nuser = app\npassword = other\nhost = db\n"
+        server = self.start(
+            "--env=MARIADB_DATABASE=shop",
+            "--env=MARIADB_RANDOM_ROOT_PASSWORD=1",
+            "--env=MYSQL_HOST=db",
+            self.mount(INIT, {"1.sh": script}),
+            self.mount("/etc/mysql/conf.d", {"a.cnf": client}),
+            command=[
+                *("--default-time-zone=Europe/Berlin", "--port=3307", "--socket=/tmp/other", "--autocommit=0"),
+                *("--init-connect=SET NAMES utf8mb4", "--plugin-load-add=simple_password_check", "--old-mode="),
+                *("--enforce-storage-engine=InnoDB", "--require-secure-transport", "--sql-mode=ANSI"),
+            ],
+        )
+        password = server.logs().split("GENERATED ROOT PASSWORD: ")[1].split()[0]
+        query = "SELECT a, @@time_zone FROM shop.t"
+        answer = server.exec("mariadb", "-h127.0.0.1", "-P3307", "-uroot", f"-p{password}", "-rNe", query)
+        self.assertEqual(answer, "it's \\\tEurope/Berlin")
+        self.assertNotIn("Access denied", server.logs())
+
+    def test_a_backup_among_the_init_files_is_restored_and_upgraded(self) -> None:
+        raw, prepared = self.directory(owner="999"), self.directory(owner="999")
+        server = self.start(self.old_volume("mariadb"), f"--volume={raw}:/raw", f"--volume={prepared}:/prepared")
+        server.sh(
+            """mkdir /tmp/b; cd /tmp/b; mariadb-backup -uroot -psecret --backup --target-dir=/tmp/b
+            tar c . | zstd >/raw/a.tar.zst; mariadb-backup --prepare --target-dir=/tmp/b
+            echo 10.11.2-MariaDB >mariadb_upgrade_info; tar c . | zstd >/prepared/a.tar.zst"""
+        )
+        self.refuses("--prepare", f"--volume={raw}:{INIT}")
+        server = self.start(f"--volume={prepared}:{INIT}", "--env=MARIADB_AUTO_UPGRADE=1")
+        self.assertEqual(sql(server, "SELECT count(*) FROM t"), "3")
+        self.assertNotIn("10.11", server.sh("cat /var/lib/mysql/mariadb_upgrade_info"))
+        server.sh("zstd -dc /var/lib/mysql/system_mysql_backup_10.11.2-MariaDB.sql.zst | grep -c global_priv")
