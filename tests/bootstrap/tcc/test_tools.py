@@ -140,6 +140,7 @@ class Untar(Both):
                 other = scratch() / f"other{RANDOM.random()}"
                 other.mkdir()
                 command("tar", "xf", scratch() / "a.tar", "-C", other)
+                command("chmod", "-R", "u+X", other)
                 command("diff", "-r", "--no-dereference", folder, other)
                 for name in ("plain", "run"):
                     ours, theirs = (folder / name).stat(), (other / name).stat()
