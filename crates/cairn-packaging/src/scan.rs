@@ -1,6 +1,6 @@
 //! Every file of a source archive that nobody can read.
 //!
-//! An archive inside the archive is a directory like others if it can be looked into: then
+//! An archive inside the archive is a directory like others if it can be opened: then
 //! the files in it are told, not itself. One level more is not looked into, so there the
 //! archive is told. What is found is kept as text, a line a file:
 //!
@@ -39,7 +39,7 @@ impl Found {
     }
 }
 
-/// Everything in `source` that is no text, sorted by path. A source that is no archive is
+/// Everything in `source` that is no text, sorted by path. A source that is not an archive is
 /// one file without a name.
 ///
 /// # Errors

@@ -1,4 +1,4 @@
-//! Finished images as a directory of plain files, which any web server or object store hands out.
+//! Finished images as a directory of plain files, which any web server or object store can serve.
 //!
 //! ```text
 //! DIR/

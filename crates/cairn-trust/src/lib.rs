@@ -10,7 +10,7 @@
 //! ```
 //!
 //! [`quorum::decide`] is pure: no file, no clock, no network. [`judge::Judge`] adds the newest
-//! snapshot, and [`gate::Gate`] every image below. Whatever takes, pins or hands out an image needs a
+//! snapshot, and [`gate::Gate`] every image below. Whatever takes, pins or publishes an image needs a
 //! [`gate::Permit`], which only the gate makes. Everything else in this crate reads their input,
 //! and refuses what two readers could understand in two ways.
 #![forbid(unsafe_code)]

@@ -92,7 +92,7 @@ pub(crate) fn split_operand(operand: &str) -> (&str, &str) {
     }
 }
 
-/// Refuses a name that is no package, or one whose definition cannot be read.
+/// Refuses a name that is not a package, or one whose definition cannot be read.
 pub fn require_readable(tree: &Tree, name: &Name) -> Result<()> {
     match tree.broken.get(name) {
         _ if tree.packages.contains_key(name) => Ok(()),

@@ -23,7 +23,7 @@ pub struct Item {
     pub link: bool,
 }
 
-/// Every file by its path without the archive's own directory. A source that is no archive
+/// Every file by its path without the archive's own directory. A source that is not an archive
 /// is one file without a name.
 pub fn list(file: File) -> io::Result<BTreeMap<String, Item>> {
     let mut items = BTreeMap::new();

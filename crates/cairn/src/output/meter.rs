@@ -44,7 +44,7 @@ impl Meter {
         if self.output.live { eprint!("\x1b[K{line}\r") } else { eprintln!("{line}") }
     }
 
-    /// Counts a source that could not be had.
+    /// Counts a source that could not be downloaded.
     pub fn fail(&self) {
         self.lock().failed += 1;
         self.advance(0, 0);
