@@ -36,7 +36,11 @@ func (t *Table) aggregate(ty *types.Type) *Layout {
 		}
 		l.InMemory = l.Size > 0 && !repr.Transparent
 	default:
-		l.arrange(l.Variants[0].Fields, 0)
+		if repr.C {
+			l.arrange(l.Variants[0].Fields, 0)
+		} else {
+			l.arrangeTightly(l.Variants[0].Fields)
+		}
 		// A value that can change behind a shared reference must not hold the tag of an enum around it.
 		if !ty.IsLang("unsafe_cell") && !ty.IsLang("unsafe_pinned") {
 			l.niche = l.Variants[0].largestNiche()
@@ -70,6 +74,19 @@ func (l *Layout) arrange(fields []Field, offset int) {
 		}
 	}
 	l.Size = max(l.Size, offset)
+}
+
+// arrangeTightly avoids padding by putting the most aligned fields first. The last field stays last, because a
+// coercion may make it unsized.
+func (l *Layout) arrangeTightly(fields []Field) {
+	order := make([]int, len(fields))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortStableFunc(order[:max(0, len(order)-1)], func(a, b int) int { return fields[b].Align - fields[a].Align })
+	for _, i := range order {
+		l.arrange(fields[i:i+1], l.Size)
+	}
 }
 
 // findScalars keeps a type in registers if its tag and all its variants together have at most two separate scalars.

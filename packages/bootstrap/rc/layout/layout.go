@@ -1,7 +1,7 @@
 // Package layout computes the size, alignment and representation of concrete types on x86-64.
 //
-// It gives what Rust guarantees and the standard library asserts, and no more: fields stay in source order, and an
-// enum uses a niche only if a single variant has data.
+// It gives what Rust guarantees and the standard library asserts, and little more: an enum's fields stay in source
+// order, and it uses a niche only if a single variant has data.
 package layout
 
 import (

@@ -24,6 +24,8 @@ func TestSizesAndOffsetsAreThoseThatUnsafeCodeReliesOn(t *testing.T) {
 		offsets     string // Of the first variant's fields.
 	}{
 		{"#[repr(C)] struct X(u8, u32, u16);", 12, 4, "[0 4 8]"},
+		{"struct X(u8, u32, u16);", 8, 4, "[4 0 6]"},
+		{"struct S<T: ?Sized>(u8, u16, T); type X = S<u64>;", 16, 8, "[2 0 8]"},
 		{"#[repr(packed(2))] struct X(u8, u64);", 10, 2, "[0 2]"},
 		{"#[repr(align(32))] struct X(u8);", 32, 32, "[0]"},
 		{"struct X(u8, [u128; 0]);", 16, 16, "[0 16]"},
