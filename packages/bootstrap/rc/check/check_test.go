@@ -197,3 +197,12 @@ func TestAFeatureThatChangesWhatCodeMeansIsRefused(t *testing.T) {
 		t.Errorf("got %v", failure)
 	}
 }
+
+func TestAPanicInIndexPointsAtTheBrackets(t *testing.T) {
+	checker, crate := load(t, `impl core::ops::Index<u8> for S { type Output = (); } let s: S; s[0];`)
+	stmts := checker.Body(minicore.Find(crate, "example")).Value.Kind.(*thir.Block).Stmts
+	place := stmts[len(stmts)-1].Value
+	if call := place.Kind.(*thir.Deref).Operand; call.Lo != place.Lo+1 {
+		t.Errorf("the expression is at %s, and its call at %s", place.Span, call.Span)
+	}
+}

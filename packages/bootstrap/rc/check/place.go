@@ -16,6 +16,7 @@ import (
 // overloadedPlace is `*base` or `base[index]` through a trait.
 type overloadedPlace struct {
 	base, index *thir.Expr
+	brackets    syntax.Span
 	mutable     bool
 }
 
@@ -33,13 +34,14 @@ func (p overloadedPlace) method() (string, types.Args) {
 
 // overload makes e into `*deref(&base)` or `*index(&base, index)`.
 func (b *body) overload(e *thir.Expr, p overloadedPlace) *thir.Expr {
-	operands := []*thir.Expr{borrowed(p.base, p.mutable)}
+	at, operands := e.Span, []*thir.Expr{borrowed(p.base, p.mutable)}
 	if p.index != nil {
-		operands = append(operands, p.index)
+		// As in rustc, a panic in `index` reports the position of the brackets.
+		at, operands = p.brackets, append(operands, p.index)
 	}
 	name, args := p.method()
 	callee := fnItem(e, items.Member(b.items.Lang(name), name), args)
-	call := node(e, types.NewRef(e.Type, p.mutable), &thir.Call{Callee: callee, Args: operands, Operator: true})
+	call := node(at, types.NewRef(e.Type, p.mutable), &thir.Call{Callee: callee, Args: operands, Operator: true})
 	call.Implicit = e.Implicit
 	b.overloaded[call] = p
 	e.Kind = &thir.Deref{Operand: call}
@@ -122,7 +124,8 @@ func (b *body) index(e *syntax.IndexExpr) *thir.Expr {
 			b.adjust(base, derefs...)
 			b.coerce(index, b.resolve(key))
 			b.infer.Solve()
-			return b.overload(node(e, signature.Result().Elem(), nil), overloadedPlace{base: base, index: index})
+			place := overloadedPlace{base: base, index: index, brackets: e.Brackets}
+			return b.overload(node(e, signature.Result().Elem(), nil), place)
 		}
 	}
 	syntax.Fail(e, "`%s` cannot be indexed", base.Type)

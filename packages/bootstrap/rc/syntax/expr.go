@@ -176,6 +176,7 @@ type FieldExpr struct {
 type IndexExpr struct {
 	Span
 	Base, Index Expr
+	Brackets    Span
 }
 
 // RangeExpr is `lo..hi`. A missing end is nil.

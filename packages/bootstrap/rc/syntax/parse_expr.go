@@ -159,7 +159,7 @@ func (p *Parser) postfix(start Span, expr Expr, r restrictions) Expr {
 		case p.Token.Kind == Parens:
 			expr = &CallExpr{Callee: expr, Args: enabledList(p, Parens, p.element), Span: p.since(start)}
 		case p.Token.Kind == Brackets:
-			index := &IndexExpr{Span: start.To(p.Token.Span), Base: expr}
+			index := &IndexExpr{Span: start.To(p.Token.Span), Base: expr, Brackets: p.Token.Span}
 			p.inside(Brackets, func() { index.Index = p.Expr() })
 			expr = index
 		default:
