@@ -67,6 +67,17 @@ func TestBodiesMayAssumeImplicitAndImpliedBounds(t *testing.T) {
 	})
 }
 
+func TestAnAsyncFunctionReturnsAFutureOfItsWrittenResult(t *testing.T) {
+	const future = `#[lang = "future_trait"] trait Future { #[lang = "future_output"] type Output; }`
+	expect(t, func(table *Table, def *defs.Def) any {
+		bounds := table.DeclaredBounds(table.Signature(def).Result().Def)
+		return fmt.Sprint(bounds[0].Def.Name, " of ", bounds[1].Equals)
+	}, map[string]string{
+		future + "async fn it<T>(a: T) -> T { a }": "Future of T",
+		future + "trait T { async fn it(); }":      "Future of ()",
+	})
+}
+
 func TestReprAttributesAddUp(t *testing.T) {
 	expect(t, func(table *Table, def *defs.Def) any { return table.Repr(def) }, map[string]string{
 		"#[repr(C, u8)] #[repr(align(0x10))] enum it { A }": fmt.Sprint(Repr{C: true, Int: types.U8, Align: 16}),

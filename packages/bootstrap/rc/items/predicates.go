@@ -65,12 +65,13 @@ func (t *Table) Implied(p types.Predicate) []types.Predicate {
 	}))
 	for i := range implied {
 		implied[i] = implied[i].Subst(p.Args)
-		implied[i].HasLifetime = p.HasLifetime && (implied[i].HasLifetime || implied[i].Args.Key().Any(takesLifetime))
+		implied[i].HasLifetime = p.HasLifetime && (implied[i].HasLifetime || implied[i].Args.Key().Any(TakesLifetime))
 	}
 	return implied
 }
 
-func takesLifetime(t *types.Type) bool {
+// TakesLifetime reports whether the type itself has a lifetime in Rust, which rc has dropped.
+func TakesLifetime(t *types.Type) bool {
 	return t.Kind == types.Ref || t.Kind == types.Dyn || t.Def != nil && hasLifetimeParams(t.Def)
 }
 
@@ -118,7 +119,12 @@ func closure(start []types.Predicate, next func(types.Predicate) []types.Predica
 // DeclaredBounds returns the bounds at the declaration of a trait's associated type or an opaque type.
 func (t *Table) DeclaredBounds(def *defs.Def) []types.Predicate {
 	s, self := t.Scope(def, nil), t.alias(def)
-	return s.implicitSized(s.bounds(nil, self, inlineBounds(def)), self, inlineBounds(def))
+	list := s.bounds(nil, self, inlineBounds(def))
+	if written, ok := def.Node.(*syntax.ImplType); ok && written.Output != nil {
+		output := types.Predicate{Def: t.Lang("future_output"), Args: types.Args{self}, Equals: s.Type(written.Output)}
+		list = append(list, types.Implements(t.Lang("future_trait"), self), output)
+	}
+	return s.implicitSized(list, self, inlineBounds(def))
 }
 
 // Bounds returns all that is known about a trait's associated type or an opaque type, and about its own associated

@@ -92,9 +92,6 @@ func (t *Table) computeSignature(def *defs.Def) *types.Type {
 		}
 		return types.NewFnPtr(fields, t.TypeOf(def))
 	}
-	if fn.Async {
-		syntax.Fail(def, "`async fn` is not supported")
-	}
 	written := syntax.FnType{
 		Unsafe: fn.Unsafe, ABI: fn.ABI, Params: fn.Params, Variadic: fn.Variadic, Result: fn.Result,
 	}

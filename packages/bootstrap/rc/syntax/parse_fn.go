@@ -2,6 +2,8 @@
 
 package syntax
 
+import "cmp"
+
 func (p *Parser) fnItem(item *Item, fn FnItem) *FnItem {
 	p.Expect("fn")
 	p.nameAndParams(item)
@@ -10,6 +12,9 @@ func (p *Parser) fnItem(item *Item, fn FnItem) *FnItem {
 		fn.HasSelf = isBinding && first.Name.Name == "self"
 	}
 	fn.Result = p.typeAfter("->")
+	if fn.Async {
+		fn.Result = &ImplType{Span: item.Name.Span, Output: cmp.Or[Type](fn.Result, &TupleType{Span: item.Name.Span})}
+	}
 	if p.whereClauses(&item.Generics); !p.Eat(";") {
 		body, inner := p.blockWithAttrs()
 		fn.Body, item.Attrs = body, append(item.Attrs, inner...)

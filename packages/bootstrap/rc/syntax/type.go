@@ -106,10 +106,11 @@ type DynType struct {
 	Bounds []*Bound
 }
 
-// ImplType is `impl Bounds`.
+// ImplType is `impl Bounds`, or the result of an `async fn`.
 type ImplType struct {
 	Span
 	Bounds []*Bound
+	Output Type // For an `async fn`: the result as it is written, which is the output of its future.
 }
 
 // NeverType is `!`.

@@ -153,6 +153,7 @@ func (f Visitor) typeChildren(node Node) {
 		visit(f, n.Bounds...)
 	case *ImplType:
 		visit(f, n.Bounds...)
+		f.slot(&n.Output)
 	case *PatternType:
 		f.slot(&n.Base)
 		for _, valid := range n.Ranges {

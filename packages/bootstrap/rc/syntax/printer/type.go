@@ -60,6 +60,9 @@ func typeForm(part any) seq {
 	case *syntax.DynType:
 		return parenthesize(len(n.Bounds) > 1, "dyn ", join(n.Bounds, " + "))
 	case *syntax.ImplType:
+		if n.Output != nil {
+			return seq{n.Output}
+		}
 		return parenthesize(len(n.Bounds) > 1, "impl ", join(n.Bounds, " + "))
 	case *syntax.NeverType:
 		return seq{"!"}
