@@ -4,8 +4,10 @@ package mono
 
 import (
 	"encoding/binary"
+	"slices"
 
 	"rc/defs"
+	"rc/items"
 	"rc/layout"
 	"rc/mir"
 	"rc/syntax"
@@ -75,10 +77,26 @@ func (p *Program) TypeConstant(intrinsic *Instance) *Memory {
 		name := p.TypeName(t)
 		return words().pointer(Text(name)).word(len(name))
 	case "type_id":
+		if mayBindLifetime(t) {
+			syntax.Fail(syntax.Span{}, "the TypeId of `%s` depends on lifetimes, which is not supported", t)
+		}
 		id := p.hash(t)
 		return &Memory{Bytes: id[:], Align: layout.Word}
 	}
 	return nil
+}
+
+// mayBindLifetime reports whether one of rc's types stands for several that have different TypeIds, as `fn(&u8)` does
+// for `fn(&'static u8)` and `for<'a> fn(&'a u8)`. Outside function pointers and trait objects, all lifetimes of a type
+// with a TypeId are 'static.
+func mayBindLifetime(t *types.Type) bool {
+	switch t.Kind {
+	case types.FnPtr, types.DynTrait, types.DynBinding:
+		return t.Any(items.TakesLifetime)
+	case types.Closure:
+		return slices.ContainsFunc(t.ParentArgs(), mayBindLifetime)
+	}
+	return slices.ContainsFunc(t.Args, mayBindLifetime)
 }
 
 // Location returns a core::panic::Location: a file name, which a NUL follows, then a line and a column of 32 bits.

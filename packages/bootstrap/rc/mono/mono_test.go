@@ -35,6 +35,20 @@ func TestTypeNamesAreSpelledAsRustcDoes(t *testing.T) {
 	}
 }
 
+func TestTypesThatDifferOnlyInLifetimesNeverShareATypeId(t *testing.T) {
+	for written, refused := range map[string]bool{
+		"fn(&u8)": true, "Option<fn() -> S<'static>>": true, "dyn T<'static>": true, "dyn Fn(&u8)": true,
+		"fn(u8)": false, "&'static S<'static>": false, "&'static dyn Fn(u8)": false,
+	} {
+		p, find := load(t, `#[rustc_intrinsic] fn type_id<T: ?Sized>() -> u128;
+			struct S<'a>(&'a u8); trait T<'a> {} type X = `+written+";")
+		failure := driver.Guard(func() { p.TypeConstant(p.Resolve(find("type_id").Def, types.Args{find("X")})) })
+		if (failure != nil) != refused {
+			t.Errorf("%s: got %v", written, failure)
+		}
+	}
+}
+
 func TestAConstructorIsNotNamedLikeItsStruct(t *testing.T) {
 	p, find := load(t, "struct S(u8);")
 	if got := p.TypeName(types.NewFnDef(find("S").Def, nil)); got != "test::S::{{constructor}}" {
