@@ -30,6 +30,7 @@ fn fixed<T>() -> usize { length([0; 1 + size_of::<*const T>()]) }
 fn endless() -> u8 { endless() }
 #[rustc_intrinsic] fn mul_with_overflow<T>(x: T, y: T) -> (T, bool);
 #[rustc_intrinsic] fn saturating_sub<T>(x: T, y: T) -> T;
+#[rustc_intrinsic] fn type_of() -> u8 { [1][1] }
 #[rustc_intrinsic] fn bswap<T>(x: T) -> T;
 #[rustc_intrinsic] fn cttz<T>(x: T) -> u32;
 #[rustc_intrinsic] fn floorf64(x: f64) -> f64;
@@ -98,6 +99,7 @@ func TestAConstantWithoutAValueIsAnErrorWithAPosition(t *testing.T) {
 		"[1][1]":                         "panics",
 		"const { [()][1] }; 0":           "panics",
 		"TESTED":                         "depends on itself",
+		"type_of()":                      "`type_of` is not supported",
 		"endless()":                      "recurses too deeply",
 		"transmute(1u32)":                "cannot transmute",
 		"*(8 as *const u8)":              "outside any allocation",

@@ -44,6 +44,8 @@ func (c call) valueIntrinsic(name string) bool {
 		c.setBits(c.result, c.discriminant(c.deref(c.args[0])))
 	case "caller_location":
 		c.setPointer(c.result, scalar{target: c.program.Location(c.at)}, scalar{})
+	case "size_of_type_id", "type_id_vtable", "type_of": // Their bodies in core only panic.
+		fail("the intrinsic `%s` is not supported", name)
 	case "const_eval_select":
 		tuple := c.args[0]
 		c.callee, c.args = c.function(c.args[1]), nil
