@@ -1,6 +1,7 @@
 package expand_test
 
 import (
+	"io"
 	"strings"
 	"testing"
 
@@ -108,5 +109,19 @@ func TestProceduralDerivesGetConfiguredInputAndReturnWholeTokens(t *testing.T) {
 	}
 	if got := expanded(source, server.Macros("p", 2024)...); got != "the macro server stopped: EOF" {
 		t.Errorf("a server that has ended gives %s", got)
+	}
+}
+
+func TestInputThatAProceduralMacroReturnsUntouchedKeepsItsSpacing(t *testing.T) {
+	const end = ") 0 0 0 \n"
+	const call = "i 3 3 9 stringify\np 4 4 1 !\n( 5 5 0 \ni 6 6 1 a\np 7 7 1 +\n"
+	for last, want := range map[string]string{"i 8 8 1 b\n": `"a+b";`, "i 8 8 1 c\n": `"a + c";`} {
+		server, err := expand.Connect(strings.NewReader("b 0 0 3 p m\n"+end+call+last+end+end), io.Discard)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := expanded("p::m!(stringify!(a+b))", server.Macros("p", 2024)...); got != want {
+			t.Errorf("got %s, want %s", got, want)
+		}
 	}
 }

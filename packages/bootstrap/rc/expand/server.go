@@ -112,7 +112,19 @@ func (c *Call) runProcedural(args, input []syntax.Token) []syntax.Token {
 	if err := e.requests.Flush(); err != nil {
 		syntax.Fail(c, "the macro server stopped: %v", err)
 	}
-	return e.receive()
+	output := e.receive()
+	// The wire loses the spacing that `stringify!` shows. As in rustc, input that comes back untouched keeps it.
+	if sameTokens(input, output) {
+		return input
+	}
+	return output
+}
+
+func sameTokens(sent, received []syntax.Token) bool {
+	return slices.EqualFunc(docsAsAttrs(sent), received, func(a, b syntax.Token) bool {
+		return a.Kind == b.Kind && a.Text == b.Text && a.Span == b.Span &&
+			(a.Group == nil || sameTokens(a.Group.Tokens, b.Group.Tokens))
+	})
 }
 
 func (e *exchange) send(tokens []syntax.Token) {
