@@ -282,9 +282,11 @@ func appendEnabled[T any](p *Parser, list *[]T, parse func(Attrs) T) {
 		*list = append(*list, parse(attrs))
 		return
 	}
+	skimming := p.skim
 	p.skim = true
 	parse(attrs)
-	if p.skim = false; p.Disabled != nil {
+	p.skim = skimming
+	if p.Disabled != nil {
 		p.Disabled(p.TokensSince(start))
 	}
 }
