@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 
 	"rc/check"
@@ -103,7 +102,7 @@ func (w *workspace) rustcRows(spec *crates.Spec) ([]*rows.Item, error) {
 		if err := errors.Join(err, rustc.Start()); err != nil {
 			return err
 		}
-		items, err := rows.Reduce(dump, w.sourceText)
+		items, err := rows.Reduce(dump, sourceText)
 		dump.Close()
 		var text bytes.Buffer
 		if err := errors.Join(err, rustc.Wait(), rows.Write(&text, items)); err != nil {
@@ -121,11 +120,8 @@ func (w *workspace) rustcRows(spec *crates.Spec) ([]*rows.Item, error) {
 	return rows.Read(string(text))
 }
 
-// sourceText returns the text of a file that rustc names, or "" if it is no real file.
-func (w *workspace) sourceText(file string) string {
-	if !filepath.IsAbs(file) {
-		file = w.path("src", file)
-	}
+// sourceText returns the text of a file that rustc names, or "" if it is not a real file.
+func sourceText(file string) string {
 	text, _ := os.ReadFile(file)
 	return string(text)
 }

@@ -4,13 +4,11 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"rc/driver"
 	"rc/oracle/library"
@@ -21,37 +19,25 @@ func (w *workspace) libraryTests(pattern, _ string) (err error) {
 	if w.selection.Filter, err = regexp.Compile(pattern); err != nil {
 		return err
 	}
-	w.selection.All = w.selection.All || w.report
 	options := w.session.Options
 	options.Musl, options.MoreCrates = w.musl, library.Crates()
 	if w.session, err = driver.New(options); err != nil {
 		return err
 	}
-	for _, name := range library.Suites {
-		err = errors.Join(err, w.librarySuite(name))
+	for _, crate := range library.Suites {
+		err = errors.Join(err, w.librarySuite(crate.Name))
 	}
 	return err
 }
 
 func (w *workspace) librarySuite(name string) error {
-	crate, loadErr := w.session.Load(name)
-	results, openErr := suite.Open(w.path("results", name+"-"+w.libc()+".tsv"))
-	if err := errors.Join(loadErr, openErr); err != nil {
+	crate, err := w.session.Load(name)
+	if err != nil {
 		return err
 	}
 	tests := library.List(crate)
-	names := slices.Sorted(maps.Keys(tests))
-	chosen := results.Select(names, w.selection)
-	if !w.report && len(chosen) > 0 {
-		if err := w.runLibraryTests(results, tests, chosen); err != nil {
-			return err
-		}
-	}
-	err := w.show(name, results.Failures(chosen))
-	subject := name + " on " + w.libc()
-	fmt.Printf("%s: %s\n", subject, results.Summary(names))
-	_, rest, _ := strings.Cut(results.Summary(names), "; ")
-	return errors.Join(err, w.record("library", subject, count{results.Count(names, suite.Passed), len(names), rest}))
+	run := func(results *suite.Results, chosen []string) error { return w.runLibraryTests(results, tests, chosen) }
+	return w.runSuite(name, "library", name+" on "+w.libc(), slices.Sorted(maps.Keys(tests)), run)
 }
 
 func (w *workspace) runLibraryTests(results *suite.Results, tests map[string]library.Test, names []string) error {
@@ -60,7 +46,7 @@ func (w *workspace) runLibraryTests(results *suite.Results, tests map[string]lib
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	tools := &driver.Tools{LLVM: w.path("bin"), Cache: w.path("objects")}
+	tools := &driver.Tools{LLVM: w.path("bin"), Cache: w.path("objects"), Optimize: w.optimize}
 	if w.musl {
 		tools.Libc = w.path("musl")
 	}
@@ -74,9 +60,7 @@ func (w *workspace) runLibraryTests(results *suite.Results, tests map[string]lib
 		return err
 	}
 	for _, name := range names {
-		result := tests[name].Run(program)
-		result.Message = strings.ReplaceAll(result.Message, w.path("src")+"/", "")
-		if err := results.Add(name, result); err != nil {
+		if err := results.Add(name, tests[name].Run(program)); err != nil {
 			return err
 		}
 	}

@@ -47,7 +47,7 @@ var commands = map[string]struct {
 type options struct {
 	causes, examples, context int
 	edition                   int
-	musl, report              bool
+	musl, optimize, report    bool
 	optLevel                  string
 	selection                 suite.Selection
 }
@@ -64,6 +64,7 @@ func (o *options) flags() *flag.FlagSet {
 	flags.IntVar(&o.edition, "edition", 2024, "the edition of a file, as a `year`")
 	flags.StringVar(&o.optLevel, "opt-level", "0", "the model's `level` of optimization")
 	flags.BoolVar(&o.musl, "musl", false, "run tests on musl")
+	flags.BoolVar(&o.optimize, "O", false, "compile tests and macros with rc -O")
 	flags.BoolVar(&o.report, "report", false, "run no test, but show the stored failures")
 	flags.BoolVar(&o.selection.Failed, "failed", false, "run the tests that failed the last time")
 	flags.BoolVar(&o.selection.All, "all", false, "run tests whatever their last result")

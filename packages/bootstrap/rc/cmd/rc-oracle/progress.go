@@ -46,7 +46,7 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"  bodies of all crates that agree", "types", "*", "compare types all"},
 	{"4 our programs on both C libraries", "programs", "gnu,musl", "progress programs"},
 	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
-	{"5 library tests", "library", "coretests on gnu,alloctests on gnu", "progress library"},
+	{"5 library tests", "library", "coretests on gnu,alloctests on gnu,allocinternals on gnu", "progress library"},
 	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
 }
 

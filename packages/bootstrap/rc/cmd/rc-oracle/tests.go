@@ -34,7 +34,7 @@ func (w *workspace) runPass(pattern, _ string) error {
 	if w.selection.Filter, err = regexp.Compile(pattern); err != nil {
 		return err
 	}
-	return w.runSuite("run-pass", w.path("src/tests/ui"), names, 2015)
+	return w.runFiles("run-pass", w.path("src/tests/ui"), names, 2015)
 }
 
 // programs runs our own programs in oracle/testdata, on both C libraries.
@@ -43,32 +43,51 @@ func (w *workspace) programs(_, _ string) error {
 	names, err := fs.Glob(os.DirFS(directory), "*.rs")
 	w.selection.All = true
 	for _, w.musl = range []bool{false, true} {
-		err = errors.Join(err, w.runSuite("programs", directory, names, 2024))
+		err = errors.Join(err, w.runFiles("programs", directory, names, 2024))
 	}
 	return err
 }
 
-// runSuite runs the selected ones of some files in a directory, and reports on those.
-func (w *workspace) runSuite(measure, directory string, names []string, edition syntax.Edition) error {
-	log := w.path("results", measure+"-"+w.libc()+".tsv")
-	results, err := suite.Open(log)
-	if err != nil {
+// runFiles runs the selected ones of some programs in a directory.
+func (w *workspace) runFiles(name, directory string, files []string, edition syntax.Edition) error {
+	return w.runSuite(name, name, w.libc(), files, func(results *suite.Results, chosen []string) error {
+		return w.runTests(results, directory, chosen, edition)
+	})
+}
+
+// runner runs some tests of a suite, and adds their results.
+type runner func(results *suite.Results, chosen []string) error
+
+// runSuite runs the selected tests, reports on those, and records the count of all as one subject of a measure.
+func (w *workspace) runSuite(name, measure, subject string, tests []string, run runner) error {
+	list, readErr := os.ReadFile(filepath.Join(w.module, "oracle", "reasons.txt"))
+	reasons, parseErr := suite.ParseReasons(string(list))
+	results, openErr := suite.Open(w.path("results", name+"-"+w.libc()+".tsv"))
+	if err := errors.Join(readErr, parseErr, openErr); err != nil {
 		return err
 	}
 	w.selection.All = w.selection.All || w.report
-	chosen := results.Select(names, w.selection)
-	if !w.report {
-		if err := w.runTests(results, directory, chosen, edition); err != nil {
+	chosen := results.Select(tests, w.selection)
+	if !w.report && len(chosen) > 0 {
+		if err := run(results, chosen); err != nil {
 			return err
 		}
 	}
-	if results, err = suite.Open(log); err != nil { // Another process may have added to it.
-		return err
+	failures, unexplained := results.Failures(chosen, reasons)
+	err := errors.Join(w.show(name, failures), w.record(measure, subject, countPassed(results, tests)))
+	if len(chosen) < len(tests) {
+		fmt.Println("selected:", countPassed(results, chosen))
 	}
-	err = w.show(measure, results.Failures(chosen))
-	fmt.Printf("selected: %s\nall on %s: %s\n", results.Summary(chosen), w.libc(), results.Summary(names))
-	_, rest, _ := strings.Cut(results.Summary(names), "; ")
-	return errors.Join(err, w.record(measure, w.libc(), count{results.Count(names, suite.Passed), len(names), rest}))
+	fmt.Printf("%s on %s: %s\n", name, w.libc(), countPassed(results, tests))
+	if unexplained > 0 {
+		return errors.Join(err, fmt.Errorf("oracle/reasons.txt does not explain %d of the failures in %s",
+			unexplained, w.path("results", name+".txt")))
+	}
+	return err
+}
+
+func countPassed(results *suite.Results, tests []string) count {
+	return count{results.Count(tests, suite.Passed), len(tests), results.Others(tests)}
 }
 
 func (w *workspace) runTests(results *suite.Results, directory string, names []string, edition syntax.Edition) error {

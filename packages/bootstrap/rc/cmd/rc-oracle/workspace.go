@@ -8,6 +8,7 @@
 package main
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -30,17 +31,23 @@ type workspace struct {
 	options
 	directory string // $RC_WORK
 	module    string // packages/bootstrap/rc
+	start     string // The directory in which the user typed the command.
 	builder   *model.Builder
 	session   *driver.Session
 }
 
-func (w *workspace) open() error {
+func (w *workspace) open() (err error) {
 	w.directory, w.module = os.Getenv("RC_WORK"), os.Getenv("RC_PACKAGE")
 	if w.directory == "" || w.module == "" {
 		return errors.New("RC_WORK and RC_PACKAGE are not set; use the scripts in tools/rc")
 	}
+	// Both compilers get the same relative paths, because `file!()` shows them.
+	w.start, err = os.Getwd()
+	if err := errors.Join(err, os.Chdir(w.path("src"))); err != nil {
+		return err
+	}
 	options := driver.Options{
-		Source: w.path("src"), Crates: filepath.Join(w.module, "crates.tsv"),
+		Source: ".", Crates: filepath.Join(w.module, "crates.tsv"),
 		MacroServer: []string{w.path("model", macroServer)},
 	}
 	table, err := crates.ReadTable(options.Crates)
@@ -48,7 +55,7 @@ func (w *workspace) open() error {
 		return err
 	}
 	w.builder = &model.Builder{
-		Rustc: "rustc", Source: options.Source, Output: w.path("model"), OptLevel: "0", Table: table, Keep: true,
+		Rustc: "rustc", Source: w.path("src"), Output: w.path("model"), OptLevel: "0", Table: table, Keep: true,
 	}
 	w.session, err = driver.New(options)
 	return err
@@ -65,7 +72,8 @@ func (w *workspace) path(parts ...string) string {
 func (w *workspace) rc(verb string, arguments ...string) []string {
 	return append([]string{
 		filepath.Join(filepath.Dir(os.Args[0]), "rc"), verb,
-		"-crates", w.session.Crates, "-cache", w.path("objects"), fmt.Sprint("-musl=", w.musl),
+		"-crates", w.session.Crates, "-cache", w.path("objects"),
+		fmt.Sprint("-musl=", w.musl), fmt.Sprint("-O=", w.optimize),
 	}, arguments...)
 }
 
@@ -80,11 +88,10 @@ func (w *workspace) choose(list string) (chosen []*crates.Spec, _ error) {
 		case w.builder.Find(name) != nil:
 			chosen = append(chosen, w.builder.Find(name))
 		case strings.HasSuffix(name, ".rs"):
-			path, err := filepath.Abs(name)
-			if err != nil {
-				return nil, err
+			if !filepath.IsAbs(name) {
+				name = filepath.Join(w.start, name)
 			}
-			chosen = append(chosen, fileCrate(path, "lib", syntax.Edition(w.edition)))
+			chosen = append(chosen, fileCrate(name, "lib", syntax.Edition(w.edition)))
 		default:
 			return nil, fmt.Errorf("%s has no crate %q", w.session.Crates, name)
 		}
@@ -116,11 +123,8 @@ func (w *workspace) load(spec *crates.Spec) (*defs.Crate, error) {
 
 // show prints the most frequent findings, and stores all of them under a name.
 func (w *workspace) show(name string, findings tally.Tally) error {
-	text := func(causes, examples int) string {
-		var report strings.Builder
-		findings.Print(&report, causes, examples)
-		return strings.ReplaceAll(report.String(), w.path("src")+"/", "")
-	}
-	fmt.Print(text(w.causes, w.examples))
-	return os.WriteFile(w.path("results", name+".txt"), []byte(text(math.MaxInt, math.MaxInt)), 0o644)
+	var all bytes.Buffer
+	findings.Print(os.Stdout, w.causes, w.examples)
+	findings.Print(&all, math.MaxInt, math.MaxInt)
+	return os.WriteFile(w.path("results", name+".txt"), all.Bytes(), 0o644)
 }

@@ -21,8 +21,13 @@ import (
 	"rc/syntax"
 )
 
-// Suites names the directories under library/ that hold tests. They are also the IDs of their crates.
-var Suites = []string{"coretests", "alloctests"}
+// Suites lists the crates that hold tests. The last one includes the source of alloc's collections, to test their
+// private parts.
+var Suites = []struct{ Name, Root string }{
+	{"coretests", "library/coretests/tests/lib.rs"},
+	{"alloctests", "library/alloctests/tests/lib.rs"},
+	{"allocinternals", "library/alloctests/lib.rs"},
+}
 
 // Crates describes the suites, and what they need besides the standard library.
 func Crates() []*crates.Spec {
@@ -38,9 +43,9 @@ func Crates() []*crates.Spec {
 		vendored("rand_xorshift", "0.4.0", "rand_core"),
 		{ID: "test", Name: "test", Edition: 2024, Root: "test.rs", Source: "//! Only benchmarks use this crate."},
 	}
-	for _, name := range Suites {
+	for _, s := range Suites {
 		specs = append(specs, &crates.Spec{
-			ID: name, Name: name, Edition: 2024, Root: "library/" + name + "/tests/lib.rs", Test: true,
+			ID: s.Name, Name: s.Name, Edition: 2024, Root: s.Root, Test: true,
 			Deps: dependencies("rand", "rand_xorshift"),
 		})
 	}
@@ -149,7 +154,7 @@ func (t Test) Run(program string) suite.Result {
 		expected = entry.Value
 	}
 	_, message, panicked := strings.Cut(stderr, " panicked at ")
-	switch _, trap, trapped := strings.Cut(stderr, "rc could not compile "); {
+	switch _, trap, trapped := strings.Cut(stderr, suite.TrapMessage); {
 	case trapped:
 		return suite.Result{Status: suite.NotCompiled, Message: trap}
 	case err == nil && shouldPanic:

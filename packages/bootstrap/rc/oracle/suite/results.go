@@ -105,24 +105,8 @@ func (r *Results) Count(names []string, status Status) (count int) {
 	return count
 }
 
-// Summary gives the counts in one line.
-func (r *Results) Summary(names []string) string {
-	return fmt.Sprintf("%d of %d pass; %d do not compile, %d run wrongly, %d need what we cut, %d have not run",
-		r.Count(names, Passed), len(names),
+// Others counts the tests that did not pass, in one line.
+func (r *Results) Others(names []string) string {
+	return fmt.Sprintf("%d do not compile, %d run wrongly, %d need what we cut, %d have not run",
 		r.Count(names, NotCompiled), r.Count(names, Wrong), r.Count(names, Omitted), r.Count(names, NotRun))
-}
-
-// Failures groups the tests that did not pass by their messages.
-func (r *Results) Failures(names []string) tally.Tally {
-	failures := tally.Tally{}
-	for _, name := range names {
-		switch result := r.latest[name]; result.Status {
-		case NotCompiled:
-			failures.Add(string(result.Status)+": "+tally.Cause(result.Message), name+"\n"+result.Message)
-		case Wrong, Omitted:
-			ending, _, _ := strings.Cut(result.Message, ";")
-			failures.Add(string(result.Status)+": "+ending, name+"\n"+result.Message)
-		}
-	}
-	return failures
 }

@@ -14,8 +14,8 @@ import (
 	"rc/syntax"
 )
 
-// trapMessage begins what a program prints when it reaches a function that did not compile.
-const trapMessage = "rc could not compile"
+// TrapMessage begins what a program prints when it reaches a function that did not compile.
+const TrapMessage = "rc could not compile"
 
 // Test is a program in one file.
 type Test struct {
@@ -63,7 +63,7 @@ func (t Test) Judge(batch *Batch, program string, control func(Test, string) err
 	switch err := t.run(program); {
 	case err == nil:
 		return Result{Passed, trap}
-	case trap != "" && strings.Contains(err.Error(), trapMessage):
+	case trap != "" && strings.Contains(err.Error(), TrapMessage):
 		return Result{NotCompiled, trap}
 	case t.failsWith(control, program):
 		return Result{Omitted, err.Error()}

@@ -74,3 +74,24 @@ func TestOnlyTheWantedTestsRunAgain(t *testing.T) {
 		}
 	}
 }
+
+func TestAReasonDoesNotHideAnotherFailure(t *testing.T) {
+	reasons, err := ParseReasons("# A comment.\nit unwinds\n    ^a runs wrongly: .*aborted\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		name, message, cause string
+		unexplained          int
+	}{
+		{"a", "signal: aborted; boom", "it unwinds", 0},
+		{"a", "signal: killed;", "unexplained: signal: killed", 1},
+		{"b", "signal: aborted; boom", "unexplained: signal: aborted", 1},
+	} {
+		results := Results{latest: map[string]Result{c.name: {Wrong, c.message}, "good": {Passed, ""}}}
+		failures, unexplained := results.Failures([]string{"a", "b", "good"}, reasons)
+		if len(failures) != 1 || failures["runs wrongly: "+c.cause] == nil || unexplained != c.unexplained {
+			t.Errorf("%s with %q: got %v, with %d unexplained", c.name, c.message, failures, unexplained)
+		}
+	}
+}
