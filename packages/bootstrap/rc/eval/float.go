@@ -82,7 +82,8 @@ func (c call) floatIntrinsic(name string) bool {
 		return false
 	}
 	sign := mir.FormatOf(c.result.Type).Sign()
-	switch name = strings.TrimSuffix(name, c.result.Type.Name); name {
+	name = strings.TrimSuffix(name, c.result.Type.Name)
+	switch name {
 	case "fabs":
 		c.setBits(c.result, c.bits(c.args[0]).And(sign.Not()))
 	case "copysign":

@@ -9,7 +9,7 @@ import (
 	"rc/syntax"
 )
 
-// inert lists the language's own attributes, in order.
+// inert lists the language's own attributes, sorted for a binary search.
 var inert = strings.Fields(`
 	allow allow_internal_unsafe allow_internal_unstable automatically_derived cfi_encoding cold collapse_debuginfo
 	compiler_builtins coverage crate_name crate_type debugger_visualizer default_lib_allocator deny deprecated doc
@@ -22,7 +22,7 @@ var inert = strings.Fields(`
 
 var tools = []string{"clippy", "diagnostic", "miri", "rust_analyzer", "rustfmt"}
 
-// IsInert reports whether an attribute belongs to the language or to a tool, and so is no macro call.
+// IsInert reports whether an attribute belongs to the language or to a tool, and so is not a macro call.
 func IsInert(attr *syntax.Attr) bool {
 	name := attr.Name()
 	if name == "" {
@@ -106,8 +106,8 @@ func (c *Call) attributeInput(item []syntax.Token, index int) (out []syntax.Toke
 	}
 	for tokens := range slices.Chunk(attrs, 2) {
 		switch attr := c.parser(tokens[1].Group.Tokens).Attr(); {
-		case attr.Name() == "cfg":
-		case tokens[1].IsDocAttr():
+		case attr.Name() == "cfg": // It holds, so the parser has removed it from Attrs.
+		case tokens[1].IsDocAttr(): // Attrs has no documentation either, so it is not counted.
 			out = append(out, tokens...)
 		default:
 			if index < 0 || index > 0 && !isDerive(attr) {
@@ -133,7 +133,8 @@ func (c *Call) configured(tokens []syntax.Token, disabled map[*syntax.Token]int)
 	for len(tokens) > 0 {
 		switch token, length := tokens[0], disabled[&tokens[0]]; {
 		case length > 0:
-			if tokens = tokens[length:]; len(tokens) > 0 && tokens[0].Is(",") {
+			tokens = tokens[length:]
+			if len(tokens) > 0 && tokens[0].Is(",") {
 				tokens = tokens[1:]
 			}
 		case token.Is("#") && len(tokens) > 1 && tokens[1].Kind == syntax.Brackets:

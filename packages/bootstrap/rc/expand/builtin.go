@@ -105,7 +105,8 @@ func (c *Call) assert(input []syntax.Token) []syntax.Token {
 	start := p.Cursor
 	condition := parsed("expr", p.Expr())
 	written := p.TokensSince(start)
-	switch p.Eat(","); {
+	p.Eat(",")
+	switch {
 	case p.AtEnd():
 		message := c.literal(syntax.StrLit, "assertion failed: "+syntax.TokensText(written))
 		return c.quote("if !$0 { $crate::panicking::panic($1) }", condition, message[0])
@@ -121,7 +122,8 @@ func (c *Call) cfgSelect(input []syntax.Token) []syntax.Token {
 	for p := c.parser(input); !p.AtEnd(); p.Eat(",") {
 		chosen := p.Eat("_") || c.Config.firstHolds(c, syntax.ParseMetas(p.SkipFragment("meta")))
 		var body []syntax.Token
-		if p.Expect("=>"); p.Token.Kind == syntax.Braces {
+		p.Expect("=>")
+		if p.Token.Kind == syntax.Braces {
 			body = p.Next().Group.Tokens
 		} else {
 			body = p.SkipFragment("expr")
@@ -222,7 +224,8 @@ func (c *Call) patternType(input []syntax.Token) []syntax.Token {
 	p := c.parser(input)
 	result := &syntax.PatternType{Span: c.span(), Base: p.Type()}
 	p.Expect("is")
-	if result.NotNull = p.Eat("!"); result.NotNull {
+	result.NotNull = p.Eat("!")
+	if result.NotNull {
 		p.Expect("null")
 	} else {
 		result.Ranges = validRanges(p.Pat())

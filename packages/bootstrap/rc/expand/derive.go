@@ -115,7 +115,8 @@ func (d *deriver) deriveDefault() []*syntax.Item {
 func (d *deriver) coercion(trait string) *syntax.Item {
 	params := d.item.Generics.Params
 	index := slices.IndexFunc(params, func(param *syntax.GenericParam) bool { return param.Attrs.Has("pointee") })
-	if index = max(index, slices.IndexFunc(params, isTypeParam)); index < 0 {
+	index = max(index, slices.IndexFunc(params, isTypeParam))
+	if index < 0 {
 		syntax.Fail(d, "the type has no parameter for its pointee")
 	}
 	source, target := d.impl(trait, "")[0], d.impl(trait, "")[0]
@@ -151,7 +152,8 @@ func (d *deriver) impl(trait, members string, bounds ...string) []*syntax.Item {
 		if param.Kind != syntax.LifetimeParam {
 			arg = &syntax.PathType{Span: param.Span, Path: syntax.NewPath(param.Name.Span, param.Name.Name)}
 		}
-		if args.Args, param.Default = append(args.Args, arg), nil; isTypeParam(param) {
+		args.Args, param.Default = append(args.Args, arg), nil
+		if isTypeParam(param) {
 			param.Bounds = append(d.bounds(bounds), param.Bounds...)
 		}
 	}

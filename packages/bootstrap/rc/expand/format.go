@@ -39,7 +39,8 @@ func (f *Format) simplify() {
 			}
 		case *syntax.LitExpr:
 			if text, ok := displayed(inner); ok && part.constructor == "new_display" && part.flags == defaultFlags {
-				if f.parts[i] = (formatPart{text: text}); f.uses(part.arg) == 0 {
+				f.parts[i] = formatPart{text: text}
+				if f.uses(part.arg) == 0 {
 					f.args = slices.DeleteFunc(f.args, func(arg *formatArg) bool { return arg == part.arg })
 				}
 			}
@@ -64,7 +65,7 @@ func displayed(literal *syntax.LitExpr) (string, bool) {
 	suffix := cmp.Or(literal.Suffix, "i32")
 	bits, err := strconv.Atoi(suffix[1:])
 	if err != nil {
-		bits = 64
+		bits = 64 // usize or isize
 	}
 	if suffix[0] == 'i' {
 		bits--
@@ -99,7 +100,8 @@ func (t *template) text(text string) {
 		for length < len(text) && !utf8.RuneStart(text[length]) {
 			length--
 		}
-		if t.bytes = append(t.bytes, byte(min(length, longText))); length >= longText {
+		t.bytes = append(t.bytes, byte(min(length, longText)))
+		if length >= longText {
 			t.number(length)
 		}
 		t.bytes, text = append(t.bytes, text[:length]...), text[length:]
@@ -108,7 +110,8 @@ func (t *template) text(text string) {
 
 func (t *template) placeholder(part formatPart) {
 	head, position := len(t.bytes), t.position(formatUse{part.arg, part.constructor})
-	if t.bytes = append(t.bytes, placeholderByte); part.flags != defaultFlags {
+	t.bytes = append(t.bytes, placeholderByte)
+	if part.flags != defaultFlags {
 		t.bytes[head] |= hasFlags
 		t.bytes = binary.LittleEndian.AppendUint32(t.bytes, part.flags)
 	}
@@ -139,7 +142,8 @@ func (f *Format) Lower() syntax.Expr {
 	f.simplify()
 	t, text := template{}, ""
 	for _, part := range f.parts {
-		if text += part.text; part.arg != nil {
+		text += part.text
+		if part.arg != nil {
 			t.text(text)
 			t.placeholder(part)
 			text = ""

@@ -146,7 +146,8 @@ func (r *formatReader) placeholder() formatPart {
 	if name := r.word(); name != "" {
 		part.arg = r.argument(name)
 	}
-	if r.take(unicode.IsSpace); r.eat(":") {
+	r.take(unicode.IsSpace)
+	if r.eat(":") {
 		r.options(&part)
 	}
 	// A precision of `.*` takes its argument first.

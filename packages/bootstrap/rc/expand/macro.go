@@ -181,7 +181,8 @@ func substitute(tokens, args []syntax.Token) []syntax.Token {
 		if token.Group != nil {
 			token.Group.Tokens = substitute(token.Group.Tokens, args)
 		} else if token.Is("$") {
-			if i++; tokens[i].Is("crate") {
+			i++
+			if tokens[i].Is("crate") {
 				token.Kind, token.Text = syntax.IdentToken, "$crate"
 			} else {
 				index, _ := strconv.Atoi(tokens[i].Text)

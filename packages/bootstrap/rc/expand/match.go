@@ -72,7 +72,8 @@ func (r *rule) compileRepetition(p *piece, depth int, next *step) *step {
 	}
 	again := &step{kind: choiceStep, next: next}
 	body := r.compile(p.children, depth, again)
-	if again.inner = body; p.token != nil {
+	again.inner = body
+	if p.token != nil {
 		again.inner = &step{kind: tokenStep, piece: p, next: body}
 	}
 	if p.operator == '+' {
@@ -92,11 +93,13 @@ type capture struct {
 	tokens []syntax.Token
 }
 
+// applyRules returns the output of the first rule that matches.
 func (c *Call) applyRules(kind Kind, input []syntax.Token) []syntax.Token {
 	input = docsAsAttrs(input)
 	m := matcher{trail: make([]capture, 0, 4)}
 	for _, m.rule = range c.Macro.readRules() {
-		if m.trail = m.trail[:0]; m.kind == kind && m.run(m.matcher, syntax.NewCursor(input)) {
+		m.trail = m.trail[:0]
+		if m.kind == kind && m.run(m.matcher, syntax.NewCursor(input)) {
 			return c.transcribe(m.rule, m.bindings())
 		}
 	}
@@ -104,6 +107,7 @@ func (c *Call) applyRules(kind Kind, input []syntax.Token) []syntax.Token {
 	return nil
 }
 
+// run reports whether the steps match all of the input.
 func (m *matcher) run(s *step, input syntax.Cursor) bool {
 	for ; s != nil; s = s.next {
 		switch s.kind {
@@ -137,6 +141,7 @@ func (m *matcher) run(s *step, input syntax.Cursor) bool {
 	return input.AtEnd()
 }
 
+// bindings replays the trail of a match. Each capture adds an element to the latest list at its depth.
 func (m *matcher) bindings() []binding {
 	bindings := make([]binding, len(m.variables))
 	for _, captured := range m.trail {
@@ -176,7 +181,8 @@ func docsAsAttrs(tokens []syntax.Token) []syntax.Token {
 }
 
 func appendDocAttr(out []syntax.Token, span syntax.Span, comment string) []syntax.Token {
-	if out = append(out, syntax.Token{Span: span, Kind: syntax.PunctToken, Joint: true, Text: "#"}); comment[2] == '!' {
+	out = append(out, syntax.Token{Span: span, Kind: syntax.PunctToken, Joint: true, Text: "#"})
+	if comment[2] == '!' {
 		out = append(out, syntax.Token{Span: span, Kind: syntax.PunctToken, Joint: true, Text: "!"})
 	}
 	closing := `"`

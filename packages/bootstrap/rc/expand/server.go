@@ -66,23 +66,30 @@ func (s *Server) Macros(crate string, edition syntax.Edition) (macros []*Macro) 
 	return macros
 }
 
+// read reads `TAG PLACE CONTEXT LENGTH TEXT` and its newline.
 func (s *Server) read() (record, error) {
-	var tag byte
-	var numbers [3]int
-	for i := range 1 + len(numbers) {
-		field, err := s.answers.ReadSlice(' ')
-		if err != nil {
-			return record{}, fmt.Errorf("the macro server stopped: %w", err)
-		} else if i == 0 {
-			tag = field[0]
-		} else if numbers[i-1], err = strconv.Atoi(string(field[:len(field)-1])); err != nil || numbers[i-1] < 0 {
+	field, err := s.answers.ReadSlice(' ')
+	if err != nil {
+		return record{}, stopped(err)
+	}
+	r, length := record{tag: field[0]}, 0
+	for _, number := range []*int{&r.place, &r.context, &length} {
+		if field, err = s.answers.ReadSlice(' '); err != nil {
+			return record{}, stopped(err)
+		}
+		if *number, err = strconv.Atoi(string(field[:len(field)-1])); err != nil || *number < 0 {
 			return record{}, fmt.Errorf("the macro server sent %q for a number", field)
 		}
 	}
-	text := make([]byte, numbers[2]+1)
-	_, err := io.ReadFull(s.answers, text)
-	return record{tag, numbers[0], numbers[1], string(text[:numbers[2]])}, err
+	text := make([]byte, length+1)
+	if _, err := io.ReadFull(s.answers, text); err != nil {
+		return record{}, stopped(err)
+	}
+	r.text = string(text[:length])
+	return r, nil
 }
+
+func stopped(cause error) error { return fmt.Errorf("the macro server stopped: %w", cause) }
 
 // write leaves any error to the Flush that ends the request.
 func (s *Server) write(tag byte, span int, text string) {
@@ -98,6 +105,7 @@ type exchange struct {
 
 func (c *Call) runProcedural(args, input []syntax.Token) []syntax.Token {
 	e := exchange{Server: c.Macro.procedural.server, call: c}
+	// The first three spans are the call site, the mixed site and the definition site.
 	for _, transparency := range []syntax.Transparency{syntax.Transparent, syntax.SemiOpaque, syntax.Opaque} {
 		site := c.Where()
 		site.Context = c.Expansion.Mark(0, transparency)
@@ -110,7 +118,7 @@ func (c *Call) runProcedural(args, input []syntax.Token) []syntax.Token {
 	e.send(args)
 	e.send(input)
 	if err := e.requests.Flush(); err != nil {
-		syntax.Fail(c, "the macro server stopped: %v", err)
+		syntax.Fail(c, "%v", stopped(err))
 	}
 	output := e.receive()
 	// The wire loses the spacing that `stringify!` shows. As in rustc, input that comes back untouched keeps it.
@@ -131,7 +139,8 @@ func (e *exchange) send(tokens []syntax.Token) {
 	tokens = docsAsAttrs(tokens)
 	for i, token := range tokens {
 		span := len(e.sent)
-		switch e.sent = append(e.sent, token); token.Kind {
+		e.sent = append(e.sent, token)
+		switch token.Kind {
 		case syntax.IdentToken:
 			e.write('i', span, token.Text)
 		case syntax.RawIdentToken:
@@ -169,7 +178,8 @@ func (e *exchange) receive() (tokens []syntax.Token) {
 		}
 		origin := e.sent[r.place]
 		token := syntax.Token{Span: origin.Span, Text: r.text, Joint: r.tag == 'j'}
-		switch token.Context = e.sent[r.context].Context; r.tag {
+		token.Context = e.sent[r.context].Context
+		switch r.tag {
 		case endTag:
 			return tokens
 		case 'i':

@@ -13,8 +13,8 @@ type transcriber struct {
 	*Call
 	rule           *rule
 	bindings       []binding
-	rounds         []round // One for each repetition that is being written, the outermost first.
-	before, marked syntax.Context
+	rounds         []round        // One for each repetition that is being written, the outermost first.
+	before, marked syntax.Context // The context of the last token, without and with the mark.
 }
 
 type round struct{ index, count int }
@@ -103,7 +103,8 @@ func (t *transcriber) variable(p *piece) syntax.Token {
 	}
 	// Any other fragment stays one token, which another macro cannot take apart.
 	token := t.mark(p.token)
-	if token.Kind, token.Text = syntax.Fragment, specifier; len(b.tokens) == 1 && b.tokens[0].IsFragment(specifier) {
+	token.Kind, token.Text = syntax.Fragment, specifier
+	if len(b.tokens) == 1 && b.tokens[0].IsFragment(specifier) {
 		token.Group = b.tokens[0].Group
 	} else {
 		token.Group = &syntax.Group{Tokens: b.tokens}

@@ -71,7 +71,8 @@ func (r *Resolver) resolveItem(item *defs.Def) *body {
 	switch kind := item.Item().Kind.(type) {
 	case *syntax.FnItem:
 		b.visitor.Generics(&item.Item().Generics)
-		if b.signature(kind.Params, kind.Result); kind.Body != nil {
+		b.signature(kind.Params, kind.Result)
+		if kind.Body != nil {
 			b.block(kind.Body)
 		}
 	default:
@@ -155,7 +156,8 @@ func (b *bodyResolver) node(node syntax.Node) syntax.Node {
 		b.visitor.Children(n)
 	case *syntax.LetStmt:
 		b.node(n.Type)
-		if b.node(n.Init); n.Else != nil {
+		b.node(n.Init)
+		if n.Else != nil {
 			b.block(n.Else)
 		}
 		b.pattern(n.Pat)
@@ -252,7 +254,8 @@ func (b *bodyResolver) jump(jump syntax.Expr, label *syntax.Ident) {
 		name := *label
 		target = b.findRib(&name, labelSpace).target
 	}
-	if put(&b.targets, jump, target); target == nil {
+	put(&b.targets, jump, target)
+	if target == nil {
 		b.unresolved = append(b.unresolved, jump)
 	}
 }

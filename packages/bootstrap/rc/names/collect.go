@@ -186,7 +186,8 @@ func (at *place) childModule() *module {
 
 func (c *collector) module(s *slot, item *syntax.Item, at *place) {
 	inside := *at
-	if inside.directory = at.directory.enter(item, at.module.crate.source.Config); item.Attrs.Has("cfg") {
+	inside.directory = at.directory.enter(item, at.module.crate.source.Config)
+	if item.Attrs.Has("cfg") {
 		s.node = nil
 		return
 	}
@@ -199,7 +200,8 @@ func (c *collector) module(s *slot, item *syntax.Item, at *place) {
 }
 
 func (c *collector) structure(s *slot, name syntax.Ident, kind *syntax.StructItem) {
-	if c.define(s, defs.Struct, typeSpace); kind.Union {
+	c.define(s, defs.Struct, typeSpace)
+	if kind.Union {
 		s.def.Kind = defs.Union
 	}
 	if kind.Shape == syntax.NamedShape {
@@ -220,7 +222,8 @@ func (c *collector) enum(s *slot, kind *syntax.EnumItem) {
 		def := c.newDef(defs.Variant, variant.Name.Name, variant, s.def)
 		def.Attrs, def.VisibleIn = variant.Attrs, s.def.VisibleIn
 		name, bound := syntax.Ident{Name: def.Name}, binding{def: def, visibleIn: def.VisibleIn}
-		if c.bind(members, name, typeSpace, bound); variant.Shape != syntax.NamedShape {
+		c.bind(members, name, typeSpace, bound)
+		if variant.Shape != syntax.NamedShape {
 			c.bind(members, name, valueSpace, bound)
 		}
 	}
@@ -230,7 +233,8 @@ func (c *collector) macroRules(s *slot, item *syntax.Item, at *place) {
 	c.define(s, defs.Macro)
 	crate := at.module.crate
 	at.macros, crate.textual[s.def.Name] = &textualScope{parent: at.macros, macro: s.def}, true
-	if s.def.VisibleIn = crate.Root; item.Attrs.Has("macro_export") {
+	s.def.VisibleIn = crate.Root
+	if item.Attrs.Has("macro_export") {
 		s.def.VisibleIn = nil
 		c.bind(crate.root, item.Name, macroSpace, binding{def: s.def})
 	}

@@ -47,7 +47,8 @@ func (d *directory) enter(item *syntax.Item, config *expand.Config) *directory {
 
 func parseModule(item *syntax.Item, file *syntax.File, config *expand.Config) {
 	p := syntax.NewParser(syntax.Lex(file, config.Edition), item.Span, config)
-	if item.Attrs = append(item.Attrs, p.InnerAttrs()...); !item.Attrs.Has("cfg") {
+	item.Attrs = append(item.Attrs, p.InnerAttrs()...)
+	if !item.Attrs.Has("cfg") {
 		item.Kind.(*syntax.ModItem).Items = p.Items()
 	}
 }

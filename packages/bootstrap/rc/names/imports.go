@@ -50,7 +50,8 @@ func (c *collector) useTree(item *syntax.Item, tree *syntax.UseItem, imp importa
 	default:
 		last := len(imp.path) - 1
 		name := imp.path[last].Ident
-		if imp.typesOnly = name.Name == "self" && last > 0; imp.typesOnly {
+		imp.typesOnly = name.Name == "self" && last > 0
+		if imp.typesOnly {
 			imp.path, name.Name = imp.path[:last], imp.path[last-1].Name
 		}
 		if tree.Rename != nil {
@@ -83,7 +84,8 @@ func (r *Resolver) try(imp *importation, a *attempt, resolve func() binding) bin
 	r.importing, a.active = imp, true
 	a.result = resolve()
 	r.importing, a.active = outer, false
-	if a.result.blocked = false; a.result.def != nil {
+	a.result.blocked = false
+	if a.result.def != nil {
 		r.epoch++
 	}
 	a.done, a.failedIn = a.result.def != nil || outer == nil && imp.module.crate.loaded, r.epoch
@@ -136,7 +138,8 @@ func (r *Resolver) importFrom(source *defs.Def, imp *importation, space namespac
 	k, _ := m.adjust(keyOf(name))
 	b := r.lookup(m, k, space, imp.visibleIn)
 	if viewer := r.writtenIn(imp.module, name).def; b.def == nil && viewer != imp.visibleIn {
-		if b = r.lookup(m, k, space, viewer); viewer != imp.module.def {
+		b = r.lookup(m, k, space, viewer)
+		if viewer != imp.module.def {
 			b.visibleIn = nil
 		}
 	}

@@ -40,7 +40,8 @@ func (r *Resolver) walkInterior(slots []*slot) []*syntax.Item {
 
 // add gives a definition its place in the crate's order.
 func (c *crate) add(def *defs.Def) {
-	if c.Defs = append(c.Defs, def); def.Kind != defs.Field {
+	c.Defs = append(c.Defs, def)
+	if def.Kind != defs.Field {
 		key := sibling{def.Parent, def.Label()}
 		def.Ordinal = c.ordinals[key]
 		c.ordinals[key]++
@@ -85,7 +86,8 @@ func (w *interior) items(slots []*slot) []*syntax.Item {
 
 func (w *interior) item(s *slot, item *syntax.Item) {
 	if s.def != nil {
-		if w.at.module.crate.add(s.def); w.at.isMember {
+		w.at.module.crate.add(s.def)
+		if w.at.isMember {
 			adopt(&w.at.owner.Children, s.def)
 		}
 		w.at.owner, w.at.isMember, w.at.foreign, w.at.helpers = s.def, false, nil, nil
@@ -135,7 +137,8 @@ func (w *interior) function(item *syntax.Item, fn *syntax.FnItem) {
 		param.Pat, param.Type = w.node(param.Pat), w.node(param.Type)
 	}
 	w.inParams = outer
-	if fn.Result = w.node(fn.Result); fn.Body != nil {
+	fn.Result = w.node(fn.Result)
+	if fn.Body != nil {
 		w.block(fn.Body)
 	}
 }
@@ -199,7 +202,8 @@ func (w *interior) genericParam(param *syntax.GenericParam) {
 		return
 	}
 	def := w.define(defs.TypeParam, param.Name.Name, param)
-	if def.Attrs = param.Attrs; param.Kind == syntax.ConstParam {
+	def.Attrs = param.Attrs
+	if param.Kind == syntax.ConstParam {
 		def.Kind = defs.ConstParam
 	}
 	adopt(&def.Parent.Params, def)
@@ -207,7 +211,8 @@ func (w *interior) genericParam(param *syntax.GenericParam) {
 
 func (w *interior) field(field *syntax.Field) *defs.Def {
 	def := w.define(defs.Field, field.Name.Name, field)
-	if def.Attrs = field.Attrs; def.Parent.Kind != defs.Variant {
+	def.Attrs = field.Attrs
+	if def.Parent.Kind != defs.Variant {
 		def.VisibleIn = w.visibility(field.Visibility, w.at.module)
 	}
 	adopt(&def.Parent.Children, def)

@@ -6,6 +6,7 @@
 package names
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 
@@ -80,7 +81,8 @@ func (r *Resolver) newSite(macro *expand.Macro, span syntax.Span, at *place) *si
 	s := &site{resolver: r, at: *at}
 	s.at.expansion = &syntax.Expansion{Macro: macro.Item, Call: span, Parent: at.expansion}
 	if at.expansion != nil {
-		if s.at.expansion.Depth = at.expansion.Depth + 1; at.expansion.Depth == maxDepth {
+		s.at.expansion.Depth = at.expansion.Depth + 1
+		if at.expansion.Depth == maxDepth {
 			syntax.Fail(span, "the expansion of `%s` does not end", macro.Item.Name.Name)
 		}
 	}
@@ -105,7 +107,7 @@ func (s *site) ModulePath() string {
 	return s.at.module.crate.Name + path
 }
 
-// expandNode expands an expression, pattern or type until it is no call of a known macro.
+// expandNode expands an expression, pattern or type until it is not a call of a known macro.
 // It moves the place into the output.
 func (r *Resolver) expandNode(node syntax.Node, at *place) syntax.Node {
 	for {
@@ -135,8 +137,8 @@ func (c *collector) expandAll() {
 			stack = stack[:len(stack)-1]
 			if path := c.expand(s, patient); path == nil {
 				progress = true
-			} else if waiting = append(waiting, s); missing == nil {
-				missing = path
+			} else {
+				waiting, missing = append(waiting, s), cmp.Or(missing, path)
 			}
 		}
 		if !progress && !patient {
@@ -171,7 +173,8 @@ func (c *collector) expand(s *slot, patient bool) (missing *syntax.Path) {
 
 // output collects what a macro has made for a slot.
 func (c *collector) output(s *slot, from *site, list []syntax.Node) {
-	if from.at.macros = s.at.macros; from.Included != "" {
+	from.at.macros = s.at.macros
+	if from.Included != "" {
 		from.at.directory = &directory{path: filepath.Dir(from.Included)}
 	}
 	s.contents = append(s.contents, c.list(list, &from.at)...)

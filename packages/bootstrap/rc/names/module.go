@@ -84,7 +84,8 @@ func (m *module) entry(name syntax.Ident) *entry {
 	e := m.entries[k]
 	if e == nil {
 		e = &entry{key: k}
-		if m.ordered = append(m.ordered, e); k.name != "_" {
+		m.ordered = append(m.ordered, e)
+		if k.name != "_" {
 			put(&m.entries, k, e)
 		}
 	}

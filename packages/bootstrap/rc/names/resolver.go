@@ -155,7 +155,8 @@ func (c *crate) findCrate(name syntax.Ident) *defs.Def {
 // injectLibrary gives a crate `core`, perhaps `std`, and the prelude of its edition.
 func (r *Resolver) injectLibrary(c *crate) {
 	library := syntax.Ident{Name: "core"}
-	if c.externs[library.Name] = c.findCrate(library); !c.Root.Attrs.Has("no_std") {
+	c.externs[library.Name] = c.findCrate(library)
+	if !c.Root.Attrs.Has("no_std") {
 		library.Name = "std"
 		c.externs[library.Name] = c.findCrate(library)
 	}
@@ -181,7 +182,8 @@ func (r *Resolver) publish(c *crate) {
 		}
 	}
 	for _, def := range c.Defs {
-		if def.Lang, _ = def.Attrs.Value("lang"); def.Attrs.Has("panic_handler") {
+		def.Lang, _ = def.Attrs.Value("lang")
+		if def.Attrs.Has("panic_handler") {
 			def.Lang = "panic_impl"
 		}
 		// A declaration in an extern block only stands in until a later crate defines the item.
@@ -216,7 +218,8 @@ func (r *Resolver) Find(c *defs.Crate, path string) *defs.Def {
 	def := c.Root
 	for name := range strings.SplitSeq(path, "::") {
 		parent := def
-		if def = r.member(parent, syntax.Ident{Name: name}, typeSpace); def == nil {
+		def = r.member(parent, syntax.Ident{Name: name}, typeSpace)
+		if def == nil {
 			def = r.member(parent, syntax.Ident{Name: name}, valueSpace)
 		}
 		if def == nil {

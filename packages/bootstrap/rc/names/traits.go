@@ -45,7 +45,8 @@ func enclosingImpl(def *defs.Def) *defs.Def {
 
 // implementedTrait returns the trait of the innermost impl around an item, which is in scope without an import.
 func (r *Resolver) implementedTrait(def *defs.Def) *defs.Def {
-	if def = enclosingImpl(def); def == nil || traitOf(def) == nil {
+	def = enclosingImpl(def)
+	if def == nil || traitOf(def) == nil {
 		return nil
 	}
 	return r.Path(def, traitOf(def)).Def

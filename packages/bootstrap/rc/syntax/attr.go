@@ -36,9 +36,11 @@ func (m *Meta) readArgs(args []Token) {
 }
 
 func (m *Meta) readValue(tokens []Token) {
-	if tokens = Unwrap(tokens); len(tokens) == 1 && tokens[0].Kind == LiteralToken {
+	tokens = Unwrap(tokens)
+	if len(tokens) == 1 && tokens[0].Kind == LiteralToken {
 		literal := DecodeLiteral(&tokens[0])
-		if m.Value = literal.Text; literal.Kind == IntLit {
+		m.Value = literal.Text
+		if literal.Kind == IntLit {
 			m.Value = literal.Bits.String()
 		}
 	}

@@ -1,3 +1,5 @@
+// How every phase reports what it cannot compile.
+
 package syntax
 
 import "fmt"

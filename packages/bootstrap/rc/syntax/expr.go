@@ -1,3 +1,5 @@
+// The syntax tree of expressions and statements.
+
 package syntax
 
 // Expr is a pointer to one of the types named …Expr, to a Block or to a MacroCall.
@@ -54,9 +56,6 @@ const (
 	ByteStrLit
 	CStrLit
 )
-
-// Uint128 holds the bits of any integer.
-type Uint128 struct{ Hi, Lo uint64 }
 
 // LitExpr is a decoded literal.
 type LitExpr struct {

@@ -41,6 +41,7 @@ type contextData struct {
 var contexts = []contextData{{edition: 2024}, {edition: 2021}, {edition: 2018}, {edition: 2015}}
 
 // RootContext returns the context of the source files of an edition.
+// Editions are three years apart, so this is its index in contexts.
 func RootContext(edition Edition) Context { return Context((2024 - edition) / 3) }
 
 // Expansion returns the expansion that made the last mark, or nil.
@@ -82,6 +83,8 @@ func (c Context) onto(base Context) Context {
 	return c.Expansion().intern(c.Parent().onto(base), c.Transparency())
 }
 
+// intern returns parent with this expansion's mark added. The new context is stored before its reduced forms are
+// computed, because it may be one of them.
 func (e *Expansion) intern(parent Context, transparency Transparency) Context {
 	for _, c := range e.marked {
 		if c.Parent() == parent && c.Transparency() == transparency {

@@ -1,3 +1,5 @@
+// The syntax tree of items, with their attributes and generic parameters.
+
 package syntax
 
 // Node is any part of the syntax tree. No node occurs twice in a tree, so its address identifies it.

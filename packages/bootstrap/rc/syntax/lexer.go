@@ -21,11 +21,13 @@ type lexer struct {
 // Lex reads a file.
 func Lex(file *File, edition Edition) []Token {
 	l := lexer{text: file.Text, base: file.base, context: RootContext(edition)}
+	// A first line such as `#!/bin/sh` is skipped, but `#![…]` is an attribute.
 	if strings.HasPrefix(l.text, "#!") {
 		l.at = 2
 		l.skipSpace()
 		isAttribute := l.peek(0) == '['
-		if l.at = 0; !isAttribute {
+		l.at = 0
+		if !isAttribute {
 			l.skipLine()
 		}
 	}
@@ -146,12 +148,14 @@ func (l *lexer) skipBlockComment() {
 	l.at += 2
 }
 
+// atDocComment recognizes `///`, `//!`, `/**` and `/*!`. Comments that begin with `////`, `/***` or `/**/` are plain.
 func (l *lexer) atDocComment() bool {
 	style := l.peek(1)
 	return l.peek(0) == '/' && (style == '/' || style == '*') &&
 		(l.peek(2) == '!' || l.peek(2) == style && l.peek(3) != style && l.peek(3) != '/')
 }
 
+// docComment passes a block comment, or consecutive line comments of one kind.
 func (l *lexer) docComment() {
 	if l.peek(1) == '*' {
 		l.skipBlockComment()
@@ -205,7 +209,7 @@ func IsOperator(text string) bool {
 }
 
 func isWordByte(c byte) bool {
-	return (c|0x20)-'a' < 26 || c == '_' || isDigit(c) || c >= utf8.RuneSelf
+	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || c == '_' || isDigit(c) || c >= utf8.RuneSelf
 }
 
 func (l *lexer) word() string {
@@ -269,7 +273,8 @@ func (l *lexer) charOrLifetime() TokenKind {
 	if !isWordByte(l.peek(1)) || l.peek(1+size) == '\'' {
 		return l.quoted()
 	}
-	if l.at++; l.word() == "r" && l.peek(0) == '#' && contexts[l.context].edition >= 2021 {
+	l.at++
+	if l.word() == "r" && l.peek(0) == '#' && contexts[l.context].edition >= 2021 {
 		l.at++
 		l.word()
 	}
@@ -288,9 +293,9 @@ func (l *lexer) number() TokenKind {
 		l.at++
 		digits()
 	}
-	if l.peek(0)|0x20 == 'e' && (l.peek(1) == '+' || l.peek(1) == '-') {
+	if (l.peek(0) == 'e' || l.peek(0) == 'E') && (l.peek(1) == '+' || l.peek(1) == '-') {
 		l.at += 2
 	}
-	l.word()
+	l.word() // The digits after `0x` or of an exponent, and any suffix.
 	return LiteralToken
 }

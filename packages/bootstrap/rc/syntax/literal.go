@@ -91,7 +91,8 @@ func unescape(at Node, text string) string {
 	var out []byte
 	for {
 		plain, rest, _ := strings.Cut(text, `\`)
-		if out = append(out, plain...); rest == "" {
+		out = append(out, plain...)
+		if rest == "" {
 			return string(out)
 		}
 		switch simple := strings.IndexByte(escapeLetters, rest[0]); {

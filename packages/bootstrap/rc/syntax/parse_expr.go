@@ -49,7 +49,8 @@ var infixes = func() map[string]infix {
 		"as": {level: castPrecedence},
 	}
 	for op := Add; op <= Or; op++ {
-		if table[op.String()] = (infix{op, precedences[op]}); op <= Shr {
+		table[op.String()] = infix{op, precedences[op]}
+		if op <= Shr {
 			table[op.String()+"="] = infix{op, assignPrecedence}
 		}
 	}
@@ -82,10 +83,14 @@ func (p *Parser) exprAbove(floor precedence, r restrictions) Expr {
 	var left Expr
 	if p.Token.isRangeOperator() {
 		left = p.rangeExpr(start, nil, p.Next(), r)
-	} else if left = p.unary(r); r&asStmt != 0 && isBlockLike(left) {
+	} else {
+		left = p.unary(r)
+	}
+	if r&asStmt != 0 && isBlockLike(left) {
 		return left
 	}
-	for r &^= asStmt; p.Token.Kind == PunctToken || p.is("as"); {
+	r &^= asStmt
+	for p.Token.Kind == PunctToken || p.is("as") {
 		next := infixes[p.Token.Text]
 		if next.level <= floor {
 			break

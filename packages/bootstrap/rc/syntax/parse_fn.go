@@ -7,7 +7,8 @@ import "cmp"
 func (p *Parser) fnItem(item *Item, fn FnItem) *FnItem {
 	p.Expect("fn")
 	p.nameAndParams(item)
-	if fn.Params, fn.Variadic = p.params(); len(fn.Params) > 0 {
+	fn.Params, fn.Variadic = p.params()
+	if len(fn.Params) > 0 {
 		first, isBinding := fn.Params[0].Pat.(*IdentPat)
 		fn.HasSelf = isBinding && first.Name.Name == "self"
 	}
@@ -15,7 +16,8 @@ func (p *Parser) fnItem(item *Item, fn FnItem) *FnItem {
 	if fn.Async {
 		fn.Result = &ImplType{Span: item.Name.Span, Output: cmp.Or[Type](fn.Result, &TupleType{Span: item.Name.Span})}
 	}
-	if p.whereClauses(&item.Generics); !p.Eat(";") {
+	p.whereClauses(&item.Generics)
+	if !p.Eat(";") {
 		body, inner := p.blockWithAttrs()
 		fn.Body, item.Attrs = body, append(item.Attrs, inner...)
 	}
@@ -77,7 +79,8 @@ func (p *Parser) selfParam(param *Param) bool {
 	name := p.ident()
 	span := p.since(start.Token.Span)
 	param.Pat = &IdentPat{Span: span, Mutable: mutable && !isRef, Name: name}
-	if param.Type = (&PathType{name.Span, NewPath(name.Span, "Self")}); isRef {
+	param.Type = &PathType{name.Span, NewPath(name.Span, "Self")}
+	if isRef {
 		param.Type = &RefType{span, lifetime, mutable, param.Type}
 	}
 	return true

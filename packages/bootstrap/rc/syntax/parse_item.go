@@ -32,9 +32,13 @@ func (p *Parser) item(withAttrs Cursor, attrs Attrs) *Item {
 		attrTokens := p.TokensSince(withAttrs)
 		p.inside(Fragment, func() {
 			start := p.Cursor
-			if item.Attrs = append(attrs, p.attrs(false)...); p.disables(item.Attrs) {
+			item.Attrs = append(attrs, p.attrs(false)...)
+			if p.disables(item.Attrs) {
 				p.Rest()
-			} else if item = p.item(start, item.Attrs); len(attrTokens) > 0 {
+				return
+			}
+			item = p.item(start, item.Attrs)
+			if len(attrTokens) > 0 {
 				item.Tokens = append(attrTokens, item.Tokens...)
 			}
 		})
@@ -51,7 +55,8 @@ func (p *Parser) visibility() (visibility Visibility) {
 		p.inside(Fragment, func() { visibility = p.visibility() })
 		return visibility
 	}
-	if visibility.Public = p.Eat("pub"); !visibility.Public || p.Token.Kind != Parens {
+	visibility.Public = p.Eat("pub")
+	if !visibility.Public || p.Token.Kind != Parens {
 		return visibility
 	}
 	// In a tuple struct, the parentheses may be the field's type.
@@ -93,7 +98,8 @@ func (p *Parser) itemKind(item *Item) ItemKind {
 	qualifiers, auto := p.qualifiers(item)
 	switch {
 	case p.is("fn"), p.is("extern") && !p.Peek(1).Is("crate"):
-		if qualifiers.ABI = p.abi(); p.Token.Kind == Braces {
+		qualifiers.ABI = p.abi()
+		if p.Token.Kind == Braces {
 			return &ForeignItem{qualifiers.ABI, p.members(item)}
 		}
 		return p.fnItem(item, qualifiers)
@@ -108,7 +114,8 @@ func (p *Parser) itemKind(item *Item) ItemKind {
 		p.whereClauses(&item.Generics)
 		return &EnumItem{enabledList(p, Braces, p.variant)}
 	case p.Eat("mod"):
-		if item.Name = p.ident(); p.Eat(";") {
+		item.Name = p.ident()
+		if p.Eat(";") {
 			return &ModItem{}
 		}
 		return &ModItem{true, p.members(item)}
@@ -148,7 +155,8 @@ func (p *Parser) declaration(item *Item) ItemKind {
 	case p.Eat("extern"):
 		p.Expect("crate")
 		crate := p.ident()
-		if item.Name = crate; p.Eat("as") {
+		item.Name = crate
+		if p.Eat("as") {
 			item.Name = p.ident()
 		}
 		return &ExternCrateItem{crate}
@@ -164,7 +172,8 @@ func (p *Parser) nameAndParams(item *Item) {
 func (p *Parser) useTree() *UseItem {
 	tree := &UseItem{Span: p.Token.Span}
 	if p.Token.IsIdent() || p.Token.Kind == Fragment || p.is("::") && p.Peek(1).IsIdent() {
-		if tree.Prefix = p.Path(); !p.Eat("::") {
+		tree.Prefix = p.Path()
+		if !p.Eat("::") {
 			if p.Eat("as") {
 				name := p.ident()
 				tree.Rename = &name
@@ -174,7 +183,8 @@ func (p *Parser) useTree() *UseItem {
 	} else {
 		tree.Prefix = &Path{Span: tree.Span, Global: p.Eat("::")}
 	}
-	if tree.Glob = p.Eat("*"); !tree.Glob {
+	tree.Glob = p.Eat("*")
+	if !tree.Glob {
 		tree.List = true
 		p.list(Braces, func() { tree.Nested = append(tree.Nested, p.useTree()) })
 	}
@@ -183,11 +193,13 @@ func (p *Parser) useTree() *UseItem {
 
 func (p *Parser) macroItem(item *Item) *MacroItem {
 	macro := &MacroItem{MacroRules: p.Next().Is("macro_rules") && p.Eat("!")}
-	if item.Name = p.ident(); !p.Token.IsDelimited() {
+	item.Name = p.ident()
+	if !p.Token.IsDelimited() {
 		p.Expected("the rules of a macro")
 	}
 	body := p.Next()
-	switch macro.Rules = body.Group.Tokens; {
+	macro.Rules = body.Group.Tokens
+	switch {
 	case body.Kind == Braces:
 	case macro.MacroRules:
 		p.Eat(";")
@@ -218,10 +230,12 @@ func (p *Parser) implItem(item *Item, unsafe bool) *ImplItem {
 
 func (p *Parser) traitItem(item *Item, trait *TraitItem) *TraitItem {
 	p.nameAndParams(item)
-	if trait.Alias = p.Eat("="); trait.Alias || p.Eat(":") {
+	trait.Alias = p.Eat("=")
+	if trait.Alias || p.Eat(":") {
 		trait.Bounds = p.bounds(true)
 	}
-	if p.whereClauses(&item.Generics); trait.Alias {
+	p.whereClauses(&item.Generics)
+	if trait.Alias {
 		p.Expect(";")
 	} else {
 		trait.Items = p.members(item)
@@ -233,7 +247,8 @@ func (p *Parser) structItem(item *Item) *StructItem {
 	kind := &StructItem{Union: p.Next().Is("union")}
 	p.nameAndParams(item)
 	p.whereClauses(&item.Generics)
-	if kind.Shape, kind.Fields = p.fields(); kind.Shape != NamedShape {
+	kind.Shape, kind.Fields = p.fields()
+	if kind.Shape != NamedShape {
 		p.whereClauses(&item.Generics)
 		p.Expect(";")
 	}
@@ -243,7 +258,8 @@ func (p *Parser) structItem(item *Item) *StructItem {
 func (p *Parser) variant(attrs Attrs) *Variant {
 	p.visibility()
 	variant := &Variant{Attrs: attrs, Name: p.ident()}
-	if variant.Shape, variant.Fields = p.fields(); p.Eat("=") {
+	variant.Shape, variant.Fields = p.fields()
+	if p.Eat("=") {
 		variant.Discriminant = newAnonConst(p.Expr())
 	}
 	variant.Span = p.since(variant.Name.Span)
@@ -263,7 +279,8 @@ func (p *Parser) fields() (Shape, []*Field) {
 			field.Name = p.ident()
 			p.Expect(":")
 		}
-		if field.Type = p.Type(); p.Eat("=") {
+		field.Type = p.Type()
+		if p.Eat("=") {
 			field.Default = newAnonConst(p.Expr())
 		}
 		field.Span = p.since(start)

@@ -147,7 +147,8 @@ func (p *Parser) arrayExpr() Expr {
 	array := &ArrayExpr{Span: p.Token.Span}
 	var result Expr = array
 	p.list(Brackets, func() {
-		if appendEnabled(p, &array.Elems, p.element); len(array.Elems) == 1 && p.Eat(";") {
+		appendEnabled(p, &array.Elems, p.element)
+		if len(array.Elems) == 1 && p.Eat(";") {
 			result = &RepeatExpr{array.Span, array.Elems[0], newAnonConst(p.Expr())}
 		}
 	})
@@ -166,9 +167,12 @@ func (p *Parser) pathExpr(r restrictions) Expr {
 	}
 	expr := &StructExpr{Span: start.To(p.Token.Span), Path: path}
 	p.list(Braces, func() {
-		if !p.Eat("..") {
+		switch {
+		case !p.Eat(".."):
 			appendEnabled(p, &expr.Fields, p.exprField)
-		} else if expr.Rest = p.AtEnd(); !expr.Rest {
+		case p.AtEnd():
+			expr.Rest = true
+		default:
 			expr.Base = p.Expr()
 		}
 	})
@@ -181,15 +185,6 @@ func (p *Parser) exprField(attrs Attrs) *ExprField {
 		field.Value = &PathExpr{field.Name.Span, NewPath(field.Name.Span, field.Name.Name)}
 	}
 	return field
-}
-
-// NewPath makes a path without generic arguments.
-func NewPath(span Span, names ...string) *Path {
-	path := &Path{Span: span, Segments: make([]Segment, len(names))}
-	for i, name := range names {
-		path.Segments[i].Ident = Ident{span, name}
-	}
-	return path
 }
 
 func (p *Parser) atClosure() bool {
@@ -211,7 +206,8 @@ func (p *Parser) closure(r restrictions) Expr {
 			return &Param{attrs, p.patWithoutAlternatives(), p.typeAfter(":")}
 		})
 	}
-	if closure.Result = p.typeAfter("->"); closure.Result != nil {
+	closure.Result = p.typeAfter("->")
+	if closure.Result != nil {
 		closure.Body = p.block()
 	} else {
 		closure.Body = p.exprAbove(noPrecedence, r&noStruct)
@@ -225,6 +221,7 @@ func (p *Parser) eatBuiltin(name string) bool {
 	return p.Peek(1).Is("#") && p.Peek(2).Is(name) && p.Eat("builtin") && p.Eat("#") && p.Eat(name)
 }
 
+// builtinExpr parses `builtin # offset_of(Type, a.b)`, and skips any other builtin.
 func (p *Parser) builtinExpr() Expr {
 	start := p.Token.Span
 	if name := p.Peek(2).Text; !p.eatBuiltin("offset_of") {
@@ -237,6 +234,7 @@ func (p *Parser) builtinExpr() Expr {
 		expr.Type = p.Type()
 		p.Expect(",")
 		span := Unwrap([]Token{*p.Token})[0].Span
+		// The fields are cut from the text, because the lexer reads `0.1` as one number.
 		isSeparator := func(char rune) bool { return char == '.' || char == ',' || unicode.IsSpace(char) }
 		for _, name := range strings.FieldsFunc(TokensText(p.Rest()), isSeparator) {
 			expr.Fields = append(expr.Fields, Ident{span, strings.TrimPrefix(name, "r#")})

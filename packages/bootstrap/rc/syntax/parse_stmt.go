@@ -26,7 +26,8 @@ func (p *Parser) blockWithAttrs() (block *Block, inner Attrs) {
 
 // SetStmts fills a block. A final expression without a semicolon becomes its tail.
 func (b *Block) SetStmts(stmts []Stmt) {
-	if b.Stmts = stmts; len(stmts) == 0 || b.Tail != nil {
+	b.Stmts = stmts
+	if len(stmts) == 0 || b.Tail != nil {
 		return
 	}
 	if last, ok := stmts[len(stmts)-1].(*ExprStmt); ok && !last.Semicolon && StmtMacro(last) == nil {
@@ -103,7 +104,8 @@ func (p *Parser) stmtWithoutSemicolon(withAttrs Cursor, attrs Attrs) (stmt Stmt)
 	case p.is("let"), p.is("super") && p.Peek(1).Is("let"):
 		let := &LetStmt{Attrs: attrs, Super: p.Eat("super")}
 		p.Next()
-		if let.Pat, let.Type, let.Init = p.Pat(), p.typeAfter(":"), p.exprAfter("="); p.Eat("else") {
+		let.Pat, let.Type, let.Init = p.Pat(), p.typeAfter(":"), p.exprAfter("=")
+		if p.Eat("else") {
 			let.Else = p.block()
 		}
 		let.Span = p.since(start)

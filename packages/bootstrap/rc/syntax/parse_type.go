@@ -44,7 +44,8 @@ func (p *Parser) path(style pathStyle) *Path {
 
 // qualifier parses `T as Trait>::`.
 func (p *Parser) qualifier(path *Path) {
-	if path.Self = p.Type(); p.Eat("as") {
+	path.Self = p.Type()
+	if p.Eat("as") {
 		trait := p.path(typePath)
 		path.Global, path.Segments, path.TraitLen = trait.Global, trait.Segments, len(trait.Segments)
 	}
@@ -155,7 +156,8 @@ func (p *Parser) typeWith(plus bool) Type {
 	if binder := p.binder(); p.Token.isAny("fn", "unsafe", "extern") {
 		return p.fnType(start.Token.Span, binder)
 	}
-	if p.Cursor = start; !p.Token.beginsBound() {
+	p.Cursor = start
+	if !p.Token.beginsBound() {
 		p.Expected("a type")
 	}
 	return &DynType{Bounds: p.bounds(plus), Span: p.since(start.Token.Span)}
@@ -181,7 +183,8 @@ func (p *Parser) arrayOrSliceType() Type {
 	slice := &SliceType{Span: p.Token.Span}
 	var result Type = slice
 	p.inside(Brackets, func() {
-		if slice.Elem = p.Type(); p.Eat(";") {
+		slice.Elem = p.Type()
+		if p.Eat(";") {
 			result = &ArrayType{slice.Span, slice.Elem, newAnonConst(p.Expr())}
 		}
 	})
@@ -191,7 +194,8 @@ func (p *Parser) arrayOrSliceType() Type {
 func (p *Parser) fnType(start Span, binder []*GenericParam) Type {
 	fn := &FnType{Binder: binder, Unsafe: p.Eat("unsafe"), ABI: p.abi()}
 	p.Expect("fn")
-	if fn.Params, fn.Variadic = p.params(); p.Eat("->") {
+	fn.Params, fn.Variadic = p.params()
+	if p.Eat("->") {
 		fn.Result = p.typeWith(false)
 	}
 	fn.Span = p.since(start)

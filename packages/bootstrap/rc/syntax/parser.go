@@ -30,7 +30,8 @@ func NewCursor(tokens []Token) Cursor {
 // Next passes one token and returns it.
 func (c *Cursor) Next() *Token {
 	token := c.Token
-	if c.last = token.Span; len(c.rest) > 1 {
+	c.last = token.Span
+	if len(c.rest) > 1 {
 		c.rest = c.rest[1:]
 		c.Token = &c.rest[0]
 	} else {
@@ -69,6 +70,7 @@ func (c *Cursor) Rest() []Token {
 // TokensSince returns what was read since an earlier place.
 func (c *Cursor) TokensSince(start Cursor) []Token {
 	tokens := slices.Clip(start.rest[:len(start.rest)-len(c.rest)])
+	// Either end may be in the middle of a token such as `>>`.
 	if len(tokens) > 0 && start.Token != &tokens[0] {
 		tokens = append([]Token{*start.Token}, tokens[1:]...)
 	}
@@ -161,7 +163,8 @@ func (p *Parser) inside(kind TokenKind, parse func()) {
 func (p *Parser) list(kind TokenKind, parse func()) (comma bool) {
 	p.inside(kind, func() {
 		for !p.AtEnd() {
-			if parse(); !p.AtEnd() {
+			parse()
+			if !p.AtEnd() {
 				p.Expect(",")
 				comma = true
 			}
@@ -173,7 +176,8 @@ func (p *Parser) list(kind TokenKind, parse func()) (comma bool) {
 // angleList calls parse for each entry of `<…>`.
 func (p *Parser) angleList(parse func()) {
 	for p.eatChar('<'); !p.eatChar('>'); {
-		if parse(); !p.Token.startsWith('>') {
+		parse()
+		if !p.Token.startsWith('>') {
 			p.Expect(",")
 		}
 	}
@@ -256,7 +260,8 @@ func (p *Parser) attrs(inner bool) (attrs Attrs) {
 			p.Next()
 		case p.is("#") && p.Peek(1).Is("!") == inner:
 			p.Next()
-			if p.Eat("!"); p.Token.IsDocAttr() {
+			p.Eat("!")
+			if p.Token.IsDocAttr() {
 				p.Next()
 			} else {
 				p.inside(Brackets, func() { attrs = append(attrs, p.Attr()) })

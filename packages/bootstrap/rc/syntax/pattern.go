@@ -1,3 +1,5 @@
+// The syntax tree of patterns.
+
 package syntax
 
 // Pat is a pointer to one of the types named …Pat, or to a MacroCall.

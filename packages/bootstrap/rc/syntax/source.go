@@ -66,7 +66,7 @@ func (s Span) To(end Span) Span {
 	switch {
 	case s.Context == end.Context:
 		return Span{min(s.Lo, end.Lo), max(s.Hi, end.Hi), s.Context}
-	case s.Context > end.Context:
+	case s.Context > end.Context: // The marks on a body are newer than those on the arguments.
 		return s
 	}
 	return end

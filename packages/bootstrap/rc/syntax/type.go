@@ -1,3 +1,5 @@
+// The syntax tree of paths and types.
+
 package syntax
 
 // Type is a pointer to one of the types named …Type, or to a MacroCall.
@@ -22,6 +24,15 @@ type Path struct {
 	TraitLen int  // How many segments name that trait.
 	Global   bool // It begins with `::`.
 	Segments []Segment
+}
+
+// NewPath makes a path without generic arguments.
+func NewPath(span Span, names ...string) *Path {
+	path := &Path{Span: span, Segments: make([]Segment, len(names))}
+	for i, name := range names {
+		path.Segments[i].Ident = Ident{span, name}
+	}
+	return path
 }
 
 // IsIdent reports whether the path is a single name without arguments.

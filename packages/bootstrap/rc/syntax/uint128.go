@@ -9,6 +9,9 @@ import (
 	"strconv"
 )
 
+// Uint128 holds the bits of any integer.
+type Uint128 struct{ Hi, Lo uint64 }
+
 // U128 extends a number with zeros.
 func U128(n uint64) Uint128 { return Uint128{Lo: n} }
 

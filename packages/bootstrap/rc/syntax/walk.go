@@ -18,6 +18,7 @@ func Walk(node Node, enter func(Node) bool) {
 }
 
 // Children visits the direct children of a node. It leaves out attributes, visibilities, imports and macros' paths.
+// Each of the functions below handles one group of nodes, and passes any other node to the next.
 func (f Visitor) Children(node Node) { f.operatorChildren(node) }
 
 // Generics visits an item's parameters and where-clauses.
@@ -26,6 +27,7 @@ func (f Visitor) Generics(generics *Generics) {
 	visit(f, generics.Where...)
 }
 
+// slot visits an optional child, and stores its replacement.
 func (f Visitor) slot(node *Node) {
 	if *node != nil {
 		*node = f(*node)

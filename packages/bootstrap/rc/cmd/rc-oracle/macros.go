@@ -31,14 +31,16 @@ func (w *workspace) compareMacros(list, _ string) error {
 	actual, ourErr := filter(requests, ours)
 	result, findings := count{}, tally.Tally{}
 	for _, call := range macros.Compare(requests, expected, actual) {
-		if result.total++; call.Equal {
+		result.total++
+		if call.Equal {
 			result.passed++
 		} else {
 			findings.Add(call.Macro, fmt.Sprint("request ", result.total))
 		}
 	}
 	fmt.Println("calls with equal tokens:", result)
-	if err = errors.Join(theirErr, ourErr, w.show("macros", findings)); list == "" {
+	err = errors.Join(theirErr, ourErr, w.show("macros", findings))
+	if list == "" {
 		err = errors.Join(err, w.record("macros", "calls", result))
 	}
 	if len(findings) > 0 {

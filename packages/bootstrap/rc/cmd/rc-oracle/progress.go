@@ -79,7 +79,8 @@ func sumCounts(directory string, subjects []string) (sum count, oldest time.Time
 		if n, _ := fmt.Sscanf(string(text), "%d %d %q", &c.passed, &c.total, &c.note); n < 3 || err != nil {
 			continue
 		}
-		if measured++; measured == 1 || file.ModTime().Before(oldest) {
+		measured++
+		if measured == 1 || file.ModTime().Before(oldest) {
 			oldest = file.ModTime()
 		}
 		sum = count{sum.passed + c.passed, sum.total + c.total, c.note}

@@ -21,16 +21,11 @@ type unit struct{ path, text string }
 // compiled afterwards.
 func Compare(r *names.Resolver, crate *defs.Crate, theirs *syntax.File, findings tally.Tally) (equal, total int) {
 	n := newNormalizer(r, crate)
-	unmatched, ours := map[unit]int{}, n.units(nil, crate.ID, crate.Root.Item().Kind.(*syntax.ModItem).Items)
+	ours := n.units(nil, crate.ID, crate.Root.Item().Kind.(*syntax.ModItem).Items)
 	expected := n.units(nil, crate.ID, parse(theirs, crate))
-	for _, u := range expected {
-		unmatched[u]++
-	}
-	extra := slices.DeleteFunc(ours, func(u unit) bool { unmatched[u]--; return unmatched[u] >= 0 })
-	for _, u := range expected {
-		if unmatched[u]--; unmatched[u] < 0 {
-			equal++
-		} else if i := slices.IndexFunc(extra, func(our unit) bool { return our.path == u.path }); i >= 0 {
+	missing, extra := without(expected, ours), without(ours, expected)
+	for _, u := range missing {
+		if i := slices.IndexFunc(extra, func(our unit) bool { return our.path == u.path }); i >= 0 {
 			report(findings, u, extra[i].text)
 			extra = slices.Delete(extra, i, i+1)
 		} else {
@@ -40,9 +35,26 @@ func Compare(r *names.Resolver, crate *defs.Crate, theirs *syntax.File, findings
 	for _, u := range extra {
 		findings.Add("only rc has the item", u.path+"\n"+tally.Shorten(u.text, excerpt))
 	}
-	return equal, len(expected) + len(extra)
+	return len(expected) - len(missing), len(expected) + len(extra)
 }
 
+// without returns what is left of a list once each of the others has removed one equal unit.
+func without(list, others []unit) (left []unit) {
+	counts := map[unit]int{}
+	for _, u := range others {
+		counts[u]++
+	}
+	for _, u := range list {
+		if counts[u] > 0 {
+			counts[u]--
+		} else {
+			left = append(left, u)
+		}
+	}
+	return left
+}
+
+// excerpt is the number of characters that a finding shows of an item.
 const excerpt = 140
 
 func report(findings tally.Tally, theirs unit, ours string) {
@@ -79,7 +91,8 @@ func repair(tokens []syntax.Token) []syntax.Token {
 				c.Next()
 			}
 		default:
-			if out = append(out, token); token.Group != nil {
+			out = append(out, token)
+			if token.Group != nil {
 				token.Group.Tokens = repair(token.Group.Tokens)
 			}
 		}

@@ -28,7 +28,8 @@ func records(data []byte) iter.Seq[record] {
 			if err != nil || length < 0 || length >= len(tail) {
 				return
 			}
-			if rest = tail[length+1:]; !yield(record{tag, tail[:length], len(data) - len(rest)}) {
+			rest = tail[length+1:]
+			if !yield(record{tag, tail[:length], len(data) - len(rest)}) {
 				return
 			}
 		}
@@ -43,7 +44,8 @@ func streams(output []byte) (all [][]byte) {
 		case '(', '[', '{', '0':
 			depth++
 		case ')':
-			if depth--; depth < 0 {
+			depth--
+			if depth < 0 {
 				all, start, depth = append(all, output[start:r.end]), r.end, 0
 			}
 		}
@@ -61,7 +63,8 @@ type Call struct {
 func Compare(requests, expected, actual []byte) (calls []Call) {
 	a, b := streams(expected), streams(actual)
 	for r := range records(requests) {
-		if i := len(calls) + 1; r.tag == 'm' {
+		if r.tag == 'm' {
+			i := len(calls) + 1 // The first stream is the greeting.
 			calls = append(calls, Call{string(r.text), i < len(a) && i < len(b) && bytes.Equal(a[i], b[i])})
 		}
 	}

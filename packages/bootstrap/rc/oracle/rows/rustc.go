@@ -33,7 +33,8 @@ func Reduce(input io.Reader, source func(file string) string) ([]*Item, error) {
 	unwritten := map[string]bool{}
 	for head := readValue(lines); head != nil; head = readValue(lines) {
 		id := strings.TrimSuffix(head.text, ":")
-		if d.thir = readValue(lines); d.thir == nil || len(d.thir.field("exprs").parts) == 0 {
+		d.thir = readValue(lines)
+		if d.thir == nil || len(d.thir.field("exprs").parts) == 0 {
 			return nil, fmt.Errorf("rustc's dump has no body after %q", id)
 		}
 		exprs := d.thir.field("exprs").parts
@@ -86,7 +87,7 @@ var derivedMethods = map[string]string{
 // semicolon after an intrinsic.
 func (d *dump) isUnwritten(method string, body *value) bool {
 	file, span, _ := strings.Cut(body.field("span").text, ":")
-	var line, column int
+	var line, column int // The end overwrites the start.
 	if _, err := fmt.Sscanf(span, "%d:%d: %d:%d", &line, &column, &line, &column); err != nil {
 		return false
 	}

@@ -22,9 +22,12 @@ type Batch struct {
 	messages bytes.Buffer
 }
 
+// memoryLimit is an option of prlimit: 6 GiB.
+const memoryLimit = "--data=6442450944"
+
 func (b *Batch) start() error {
 	b.messages.Reset()
-	process := exec.Command("prlimit", append([]string{"--data=6442450944"}, b.Command...)...)
+	process := exec.Command("prlimit", append([]string{memoryLimit}, b.Command...)...)
 	process.Stderr, process.WaitDelay = &b.messages, time.Second
 	requests, inputErr := process.StdinPipe()
 	answers, outputErr := process.StdoutPipe()
