@@ -30,6 +30,7 @@ mod owners;
 mod parent;
 mod permissions;
 mod plan;
+mod priority;
 mod probe;
 mod processes;
 mod program;

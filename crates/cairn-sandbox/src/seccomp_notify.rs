@@ -14,6 +14,7 @@ use rustix::process::Gid;
 use crate::directory::{Form, Listing};
 use crate::owners::{self, Change, File, NOT_GIVEN, Owners, Seen};
 use crate::plan::Plan;
+use crate::priority::Priorities;
 use crate::report::Message;
 use crate::seccomp_rules::{self, Clock, I386, Named, Need, Question, Rule, SPECIAL, Then};
 use crate::stat::{self, Layout};
@@ -31,6 +32,7 @@ pub struct Answers<'a> {
     noted: Noted,
     listing: Listing,
     owners: Owners<'a>,
+    priorities: Priorities<'a>,
 }
 
 /// What the outcome will name.
@@ -58,6 +60,7 @@ impl<'a> Answers<'a> {
             noted: Noted::Nothing,
             listing: Listing::default(),
             owners: Owners::new(plan, proc),
+            priorities: Priorities::new(proc),
         }
     }
 
@@ -122,6 +125,16 @@ impl<'a> Answers<'a> {
                 Answer::Continue
             }
             Question::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
+            Question::GetPriority => match self.priorities.get(call.priority_target()) {
+                // The kernel avoids negative results, which would look like errors.
+                Ok(nice) => Answer::Value((20 - nice).into()),
+                Err(errno) => Answer::Error(errno),
+            },
+            Question::SetPriority => done(self.priorities.set(call.priority_target(), call.arg(2) as i32)),
+            Question::Nice => {
+                let nice = self.priorities.get(call.pid).unwrap_or(0).saturating_add(call.arg(0) as i32);
+                done(self.priorities.set(call.pid, nice))
+            }
             Question::Processors => {
                 // On arm64 this is the only deferred call that every Go program starts with.
                 if cfg!(target_arch = "aarch64") && self.plan.clock_ahead != 0 {
@@ -400,6 +413,15 @@ impl Call<'_> {
     fn arg(&self, n: usize) -> u64 {
         let value = self.args.get(n).copied().unwrap_or(0);
         if self.narrow { value & 0xffff_ffff } else { value }
+    }
+
+    /// The process whose priority is meant. The caller stands in for a process group or a user.
+    fn priority_target(&self) -> u32 {
+        const PRIO_PROCESS: u32 = 0;
+        match (self.arg(0) as u32, self.arg(1) as u32) {
+            (PRIO_PROCESS, pid @ 1..) => pid,
+            _ => self.pid,
+        }
     }
 
     /// Writes the result to the address in argument `n`.

@@ -109,6 +109,12 @@ pub enum Question {
     Started,
     /// The names of the kernel and the machine.
     Uname,
+    /// The nice value of the process that arguments 0 and 1 name.
+    GetPriority,
+    /// A new one, in argument 2.
+    SetPriority,
+    /// An increment for the caller's own, in argument 0.
+    Nice,
 }
 
 /// How a call names a file: by arguments, each by its number.
@@ -199,6 +205,9 @@ const NAMESPACES: u32 = (libc::CLONE_NEWNS
     | libc::CLONE_NEWNET) as u32;
 /// Only `unshare` takes it: in `clone` the bit is part of the exit signal.
 const NEW_TIME: u32 = 0x80;
+
+const UNPRIVILEGED_POLICIES: &[u32] =
+    &[libc::SCHED_OTHER as u32, libc::SCHED_BATCH as u32, libc::SCHED_IDLE as u32];
 
 const TYPE: u32 = libc::S_IFMT;
 const DEVICES: &[u32] = &[libc::S_IFCHR, libc::S_IFBLK];
@@ -306,6 +315,16 @@ pub const EVERYWHERE: &[Rule] = &[
     // The number of processors is part of the request.
     rule("sched_getaffinity", 204, 242, Then::Ask(Question::Processors)),
     rule("sched_setaffinity", 203, 241, Then::Fail(0)),
+
+    // What nice, chrt and ionice did to the caller stays in force, but is not shown. 0 is the default of each.
+    rule("getpriority", 140, 96, Then::Ask(Question::GetPriority)),
+    rule("setpriority", 141, 97, Then::Ask(Question::SetPriority)),
+    rule("nice", NO, 34, Then::Ask(Question::Nice)),
+    rule("sched_getscheduler", 145, 157, Then::Fail(0)),
+    when("sched_setscheduler", 144, 156, &[When::Masked { arg: 1, mask: 0xff, one_of: UNPRIVILEGED_POLICIES }], Then::Fail(0)),
+    rule("sched_getattr", 315, 352, ABSENT),
+    rule("sched_setattr", 314, 351, ABSENT),
+    rule("ioprio_get", 252, 290, Then::Fail(0)),
 
     rule("setxattr", 188, 226, NO_XATTR),
     rule("lsetxattr", 189, 227, NO_XATTR),

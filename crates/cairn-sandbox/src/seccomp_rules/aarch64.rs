@@ -24,6 +24,10 @@ pub const fn number(x86_64: c_int) -> c_int {
         101 => 117, // ptrace
         103 => 116, // syslog
         115 => 158, // getgroups
+        140 => 141, // getpriority
+        141 => 140, // setpriority
+        144 => 119, // sched_setscheduler
+        145 => 120, // sched_getscheduler
         155 => 41,  // pivot_root
         163 => 89,  // acct
         164 => 170, // settimeofday
@@ -60,6 +64,7 @@ pub const fn number(x86_64: c_int) -> c_int {
         248 => 217, // add_key
         249 => 218, // request_key
         250 => 219, // keyctl
+        252 => 31,  // ioprio_get
         257 => 56,  // openat
         258 => 34,  // mkdirat
         259 => 33,  // mknodat
@@ -81,6 +86,8 @@ pub const fn number(x86_64: c_int) -> c_int {
         311 => 271, // process_vm_writev
         312 => 272, // kcmp
         313 => 273, // finit_module
+        314 => 274, // sched_setattr
+        315 => 275, // sched_getattr
         316 => 276, // renameat2
         320 => 294, // kexec_file_load
         321 => 280, // bpf

@@ -1,0 +1,88 @@
+//! The nice values that a command sees. They start at 0, whatever the caller's is, because configure scripts test
+//! whether `nice()` works. The real priority stays the one that the user chose.
+
+use std::os::fd::BorrowedFd;
+
+use rustix::fs::{Mode, OFlags, openat};
+use rustix::io::Errno;
+
+use crate::text::Text;
+
+const LOWEST_PRIORITY: i32 = 19;
+
+/// The values that living processes have set. Any other process has its parent's.
+pub struct Priorities<'a> {
+    proc: BorrowedFd<'a>,
+    changed: [Option<(Process, i32)>; 256],
+}
+
+/// Process IDs are reused, so a process is also known by its start time.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct Process {
+    pid: u32,
+    started: u64,
+}
+
+impl<'a> Priorities<'a> {
+    /// `proc` is the sandbox's `/proc`.
+    pub fn new(proc: BorrowedFd<'a>) -> Priorities<'a> {
+        Priorities { proc, changed: [None; 256] }
+    }
+
+    pub fn get(&self, pid: u32) -> Result<i32, Errno> {
+        let first = find(self.proc, pid).ok_or(Errno::SRCH)?;
+        for (process, _) in std::iter::successors(Some(first), |(_, parent)| find(self.proc, *parent)) {
+            if let Some((_, nice)) = self.changed.iter().flatten().find(|(other, _)| *other == process) {
+                return Ok(*nice);
+            }
+        }
+        Ok(0)
+    }
+
+    /// As for any process without CAP_SYS_NICE, the value can only grow.
+    pub fn set(&mut self, pid: u32, nice: i32) -> Result<(), Errno> {
+        if nice < self.get(pid)? {
+            return Err(Errno::ACCESS);
+        }
+        let (process, _) = find(self.proc, pid).ok_or(Errno::SRCH)?;
+        let has_ended = |old: Process| find(self.proc, old.pid).is_none_or(|(now, _)| now != old);
+        for slot in &mut self.changed {
+            slot.take_if(|(old, _)| *old == process || has_ended(*old));
+        }
+        let free = self.changed.iter_mut().find(|slot| slot.is_none()).ok_or(Errno::NOMEM)?;
+        *free = Some((process, nice.min(LOWEST_PRIORITY)));
+        Ok(())
+    }
+}
+
+/// A process, and the ID of its parent.
+fn find(proc: BorrowedFd<'_>, pid: u32) -> Option<(Process, u32)> {
+    let mut path: Text<32> = Text::new();
+    path.push_number(pid).push(b"/stat");
+    let file = openat(proc, path.as_c_str(), OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty()).ok()?;
+    let mut line = [0u8; 512];
+    let length = rustix::io::read(&file, &mut line).ok()?;
+    // Field 2, the program's name in parentheses, can contain anything.
+    let rest = std::str::from_utf8(line.get(..length)?.rsplit(|byte| *byte == b')').next()?).ok()?;
+    let field = |number: usize| rest.split_ascii_whitespace().nth(number - 3);
+    Some((Process { pid, started: field(22)?.parse().ok()? }, field(4)?.parse().ok()?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::os::fd::AsFd;
+
+    #[test]
+    fn a_nice_value_is_inherited_and_only_grows_up_to_19() {
+        let proc = std::fs::File::open("/proc").expect("Linux has /proc");
+        let mut priorities = Priorities::new(proc.as_fd());
+        let (own, parent) = (std::process::id(), std::os::unix::process::parent_id());
+        assert_eq!(priorities.get(own), Ok(0));
+        assert_eq!((priorities.set(parent, 5), priorities.get(own)), (Ok(()), Ok(5)));
+        assert_eq!(priorities.set(own, 4), Err(Errno::ACCESS));
+        assert_eq!((priorities.set(own, 99), priorities.get(own)), (Ok(()), Ok(19)));
+        assert_eq!(priorities.get(parent), Ok(5));
+        assert_eq!(priorities.get(u32::MAX), Err(Errno::SRCH));
+    }
+}
