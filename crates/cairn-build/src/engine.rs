@@ -79,6 +79,8 @@ pub struct Options {
     /// Does everything again, whatever the store knows; the results replace what it
     /// knew.
     pub no_cache: bool,
+    /// The same for [`Engine::targets`] only.
+    pub rebuild: bool,
     /// Runs tests again, whatever the store knows of them.
     pub retest: bool,
     /// Records what is built instead of comparing it.
@@ -104,6 +106,7 @@ impl Default for Options {
             circumstances: Circumstances::default(),
             idle_cpus: false,
             no_cache: false,
+            rebuild: false,
             retest: false,
             update: false,
             foreign: None,

@@ -208,6 +208,15 @@ pub struct Difference {
 }
 
 impl Difference {
+    /// What is said while the build continues, with this many packages still to be built on the image.
+    pub(crate) fn warning(&self, above: usize) -> String {
+        let differs = format!("the image differs from {}/{}.txt", self.platform.digests(), self.name.group());
+        match above {
+            0 => differs,
+            _ => format!("{differs}, and {} will be built on it", cairn_core::text::count(above, "package")),
+        }
+    }
+
     fn hints(&self) -> Vec<Hint> {
         if self.no_modes {
             return advice(
@@ -218,6 +227,7 @@ impl Difference {
         vec![
             Hint::Command(format!("build --update {}    # if the definition changed on purpose", self.name)),
             Hint::Command(format!("reproduce {}    # if it did not", self.name)),
+            Hint::Command(format!("build --rebuild {}    # to replace a bad build", self.name)),
         ]
     }
 }

@@ -43,6 +43,13 @@ pub enum Event {
         /// Which.
         package: Name,
     },
+    /// Something that the user should know now, although the build continues.
+    Warning {
+        /// About which package.
+        package: Name,
+        /// One line.
+        text: String,
+    },
     /// A source is being fetched.
     Fetch {
         /// For which package.

@@ -178,7 +178,7 @@ fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a P
     let unfinished: BTreeSet<&Name> = left.iter().collect();
     // `look` walks all that is below a package, so it is called only for those that could start now.
     let begun = |name: &Name| {
-        !engine.options.no_cache
+        engine.reuses(name)
             && !engine.tree.packages[name].dependencies().iter().any(|need| unfinished.contains(need))
             && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
     };

@@ -69,7 +69,7 @@ impl Package<'_> {
             definition: self.definition,
             package: self.source,
             needs: &self.needs,
-            no_cache: self.engine.options.no_cache,
+            no_cache: !self.engine.reuses(self.name),
             sources: self.engine.sources.as_ref(),
         };
         let image = workers.build(&order);
@@ -88,6 +88,12 @@ impl Package<'_> {
 
     /// The layers as another engine makes them.
     fn build_with(&self, engine: Foreign, plan: &Plan) -> Result<Vec<image::Layer>, Error> {
+        if let Ok(nice @ (..0 | 1..)) = rustix::process::getpriority_process(None) {
+            self.warn(format!(
+                "{} may show your nice value of {nice} to the build, which can change the digest",
+                engine.name()
+            ));
+        }
         let digest = |image: &ImageRef| match image {
             ImageRef::Package(name) => self.needs.get(name).map(|built| built.record.image),
             ImageRef::Digest { digest, .. } => Some(*digest),

@@ -161,6 +161,10 @@ impl Package<'_> {
         self.engine.image(&digest.ok_or_else(missing)?)
     }
 
+    pub(super) fn warn(&self, text: String) {
+        self.tell(&Event::Warning { package: self.name.clone(), text });
+    }
+
     /// Tells what happened.
     pub fn tell(&self, event: &Event) {
         self.engine.progress.event(event);

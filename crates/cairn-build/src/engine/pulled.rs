@@ -75,7 +75,7 @@ impl Engine {
             let place =
                 self.store.get_step(&key)?.and_then(|text| String::from_utf8(text).ok()?.parse().ok());
             let Some(record) = place.map(|place| self.whole(&place)).transpose()?.flatten() else { continue };
-            if self.replaced.contains(&name) || !self.is_described(&record) {
+            if self.replaced.contains(&name) || !self.reuses(&name) || !self.is_described(&record) {
                 continue;
             }
             let own = self.whole(&BuildRecord::key(&record.definition))?.filter(|own| {

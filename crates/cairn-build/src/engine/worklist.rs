@@ -62,8 +62,10 @@ impl Engine {
     }
 
     /// Whether an earlier result of `name` may be taken.
-    pub(super) fn reuses(&self, name: &Name) -> bool {
-        !(self.options.no_cache || self.options.retest && name.is_test())
+    pub fn reuses(&self, name: &Name) -> bool {
+        let is_rebuilt = self.options.rebuild && self.targets.contains(name);
+        let is_retested = self.options.retest && name.is_test();
+        !(self.options.no_cache || is_rebuilt || is_retested)
     }
 
     /// The packages that the definition of `name` names.
@@ -125,12 +127,28 @@ impl Engine {
         // Milliseconds; what was never built counts as much as a small package.
         let cost = |index: usize| estimates[index].map_or(5000, |seconds| (seconds * 1000.0) as u64);
         schedule::weigh(&mut left, cost);
+        let unbuilt_above =
+            |place| order::above(tasks, place).filter(|above| moved.contains_key(above)).count();
+        let warn = |place, built: &Built| {
+            if let Some(difference) = self.difference(names, tasks, place, built) {
+                let text = difference.warning(unbuilt_above(place));
+                self.progress.event(&Event::Warning { package: difference.name, text });
+            }
+        };
+        for (place, built) in done.iter().enumerate() {
+            built.iter().for_each(|built| warn(place, built));
+        }
         let (results, failed) = schedule::run(self.options.jobs, &left, on_failure, |index, fresh| {
             let _busy = self.busy();
             let place = rest[index];
             let had = tasks[place].needs.iter().filter_map(|need| done[*need].clone());
             let package = self.package(&names[place], had.chain(fresh).collect());
-            self.one(&package, names, tasks, place, on_failure)
+            let built = self.one(&package, names, tasks, place, on_failure)?;
+            // After a single package, the error itself follows at once.
+            if rest.len() > 1 {
+                warn(place, &built);
+            }
+            Ok(built)
         });
         for (place, result) in rest.iter().zip(results) {
             done[*place] = result;

@@ -66,6 +66,9 @@ pub struct Build {
     /// Record the digests in digests/ instead of comparing them
     #[arg(long)]
     pub update: bool,
+    /// Run every step of the named packages again, but not those of their dependencies
+    #[arg(long, requires = "names", conflicts_with = "from_layout")]
+    pub rebuild: bool,
     /// Print what would be built and for how long; build nothing
     #[arg(long, conflicts_with = "update")]
     pub dry_run: bool,

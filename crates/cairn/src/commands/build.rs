@@ -64,6 +64,8 @@ fn check_options(workspace: &Workspace, args: &Build, has_stages: bool) -> Resul
             .suggest("export NAME FILE"))
     } else if has_stages && args.update {
         for_stage("a stage has no digest to record")
+    } else if has_stages && args.rebuild {
+        for_stage("--rebuild replaces only whole packages")
     } else if has_stages && args.dry_run {
         for_stage("--dry-run plans only whole packages")
     } else if has_stages && args.engine_args.engine != EngineName::Embedded {
@@ -80,6 +82,7 @@ fn engine(workspace: &Workspace, args: &Build) -> Result<Engine> {
     let twins = args.engine_args.twins && !args.dry_run;
     let options = BuildOptions { update: args.update, twins, ..args.engine_args.options() };
     let mut engine = workspace.engine_with_stand_ins(&options, &args.build_context, &args.names)?;
+    engine.options.rebuild = args.rebuild;
     if args.elsewhere {
         // Nobody waits for the second build once the comparison is killed.
         cairn_sandbox::end_with_parent(Signal::TERM, std::io::stdout())
@@ -228,6 +231,7 @@ fn keep_going(
     let attempt = engine.attempt(targets)?;
     // Once more, with nothing left to do: now they are compared, or recorded.
     engine.options.no_cache = false;
+    engine.options.rebuild = false;
     let built: Vec<Name> = attempt.built.iter().map(|built| built.record.name.clone()).collect();
     let built = engine.build(&built).map_err(Failure::from);
     let Some((_, first)) = attempt.failed.first() else { return built };

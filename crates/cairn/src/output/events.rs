@@ -35,6 +35,9 @@ fn value(event: &Event) -> Value {
             named("package-started", vec![("package", package.as_str().into())])
         }
         Event::Waiting { package } => named("waiting", vec![("package", package.as_str().into())]),
+        Event::Warning { package, text } => {
+            named("warning", vec![("package", package.as_str().into()), ("text", text.as_str().into())])
+        }
         Event::Fetch { package, location, bytes, total } => named(
             "fetch",
             vec![

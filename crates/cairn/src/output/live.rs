@@ -163,6 +163,9 @@ impl State {
             Event::Waiting { package } => {
                 self.doing(package, "waiting for another cairn process that is building it".to_owned());
             }
+            Event::Warning { package, text } => {
+                return vec![format!("{} {package}: {}", self.paint("33", "Warning:"), visible(text))];
+            }
             Event::Fetch { package, location, bytes, total } => {
                 let name = visible(location.rsplit('/').next().unwrap_or(location));
                 let of = total.map_or(String::new(), |t| format!(" of {}", size(t)));

@@ -66,6 +66,7 @@ fn line(event: &Event) -> Option<String> {
         Event::Waiting { package } => {
             format!("{package}: waiting for another cairn process that is building it")
         }
+        Event::Warning { package, text } => format!("Warning: {package}: {text}"),
         Event::StepStarted(step) => {
             format!("{}: [{}/{} {}] {}", step.package, step.index, step.total, step.stage, step.text)
         }

@@ -21,8 +21,9 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     if to_pipe {
         output.require_pipe("build -o type=docker . | docker load")?;
     }
-    let engine = super::engine(workspace, args)?;
+    let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
+    engine.targets.extend(targets.iter().cloned());
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
     let built = &engine.build(targets)?[0];
     for to in &destinations {
