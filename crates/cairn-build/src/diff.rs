@@ -78,6 +78,8 @@ pub enum Change {
         first: Vec<u8>,
         second: Vec<u8>,
         cause: Cause,
+        /// Both files are text, so `first` and `second` are whole lines.
+        is_text: bool,
     },
     Large {
         first: Digest,
@@ -100,7 +102,7 @@ impl fmt::Display for Difference {
             Change::Owner(first, second) => {
                 write!(f, "owner {}:{} / {}:{}", first.0, first.1, second.0, second.1)
             }
-            Change::Content { part, offset, first, second, cause } => {
+            Change::Content { part, offset, first, second, cause, .. } => {
                 let (first, second) = (first.escape_ascii(), second.escape_ascii());
                 let comma = if part.is_empty() { "" } else { ", " };
                 let part = visible_line(part);
@@ -121,7 +123,8 @@ pub(crate) struct File {
     pub(crate) offset: u64,
 }
 
-/// All differences, sorted by path. `known` says in what the two builds were made to differ.
+/// All differences: first those in text files, which explain the most, each kind sorted by path.
+/// `known` says in what the two builds were made to differ.
 pub fn images(first: Side<'_>, second: Side<'_>, known: &Known) -> Result<Vec<Difference>, Error> {
     let mut found = Vec::new();
     config(first.image, second.image, &mut found);
@@ -143,6 +146,7 @@ pub fn images(first: Side<'_>, second: Side<'_>, known: &Known) -> Result<Vec<Di
             change: Change::Large { first: a.digest, second: b.digest },
         }));
     }
+    found.sort_by_key(|difference| !matches!(difference.change, Change::Content { is_text: true, .. }));
     Ok(found)
 }
 

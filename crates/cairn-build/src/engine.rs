@@ -37,6 +37,7 @@ mod shell;
 mod stage;
 pub mod workers;
 mod worklist;
+mod writers;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::fs::File;

@@ -10,6 +10,7 @@
 //! differs inside a RUN is decided by [`conditions`]; what a RUN may never see (locale, time
 //! zone, umask and environment of whoever builds) is for the witness to make different.
 
+pub mod advice;
 mod child;
 pub mod conditions;
 pub mod ledger;

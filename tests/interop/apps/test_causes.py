@@ -1,6 +1,7 @@
 """What `reproduce` and `diff` say about ordinary causes."""
 
 import json
+import re
 
 from application import ApplicationTest
 
@@ -17,6 +18,23 @@ class Causes(ApplicationTest):
         found = {one["path"]: one["cause"] for event in events for one in event.get("differences", [])}
         self.assertEqual(set(found), set(commands) - {"same"})
         self.assertEqual((found["day"], found["version"]), ("time", "kernel"))
+
+    def test_reproduce_names_the_line_and_a_fix_that_works(self) -> None:
+        user = 'RUN mkdir -p /etc && echo "app:!:$(($(date +%s) / 86400)):0:99999:7:::" >/etc/shadow'
+        cache = "mkdir -p /root/.cache && mktemp -p /root/.cache"
+        self.with_shell(f"{user}\nRUN {cache}")
+        said = self.cairn("reproduce", "--with=none", "-q", ".", status=3)
+        self.assertRegex(said, r'etc/shadow: byte \d+: "app:!:\d+:0:99999:7:::\\n" / .* \(the time\)')
+        shadow_fix = re.search(r"Dockerfile:4: .*\n.*etc/shadow\n.*(&& sed .*)", said)[1]
+        cache_fix = re.search(r"Dockerfile:5: .*\n.*\n.*(RUN --mount=\S+)", said)[1]
+        self.with_shell(f"{user} {shadow_fix}\n{cache_fix} {cache}")
+        self.cairn("reproduce", "--with=none", ".")
+
+    def test_a_copied_or_removed_file_is_traced_to_the_line_that_made_it(self) -> None:
+        copies = [f"FROM scratch\nCOPY --from=shell {paths}" for paths in ("/a /b", "/a/date /b", "/a/d* /b/")]
+        for rest in [*copies, "RUN rm /a/date"]:
+            self.with_shell(f"RUN mkdir /a && date >/a/date\nRUN touch /a/other\n{rest}")
+            self.assertIn("Dockerfile:4: RUN", self.cairn("reproduce", "--with=none", "-q", ".", status=3), rest)
 
     def compare(self, script: str, *texts: str) -> dict:
         """The difference between the files that `script` makes from two texts."""

@@ -127,7 +127,9 @@ pub fn guess(a: &[u8], b: &[u8], offset: usize, known: &Known) -> Cause {
     // A date that merely stands nearby explains nothing.
     let (token_a, token_b) = (token(a, offset, b""), token(b, offset, b""));
     let is_date = is_date_part(&token_a) && is_date_part(&token_b) && is_time(&near_a) && is_time(&near_b);
-    if is_date || is_year(&token_a) && is_year(&token_b) || binary_time(a, b, offset, known) {
+    let is_day = are_day_numbers(&token_a, &token_b, known)
+        || is_shadow(&word_a, &token_a) && is_shadow(&word_b, &token_b);
+    if is_date || is_day || is_year(&token_a) && is_year(&token_b) || binary_time(a, b, offset, known) {
         return Cause::Time;
     }
     if let Some(cause) = paths {
@@ -274,6 +276,21 @@ fn token(bytes: &[u8], offset: usize, more: &[u8]) -> String {
     let before = bytes[..offset].iter().rev().take(AROUND).take_while(part).count();
     let after = bytes[offset..].iter().take(AROUND).take_while(part).count();
     String::from_utf8_lossy(&bytes[offset - before..offset + after]).into_owned()
+}
+
+/// Days since 1970 that are as far apart as the two clocks were.
+fn are_day_numbers(a: &str, b: &str, known: &Known) -> bool {
+    let (Ok(first @ 16_000..30_000), Ok(second), Some(ahead)) =
+        (a.parse::<u32>(), b.parse::<u32>(), known.clock_ahead)
+    else {
+        return false;
+    };
+    (first + ahead / 86400).abs_diff(second) <= 1
+}
+
+/// Whether `line` is from /etc/shadow, and `token` is its day of the last password change.
+fn is_shadow(line: &str, token: &str) -> bool {
+    line.split(':').count() == 9 && line.split(':').nth(2) == Some(token)
 }
 
 fn is_year(token: &str) -> bool {

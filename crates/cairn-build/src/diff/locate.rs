@@ -6,12 +6,14 @@
 use std::io::Read;
 use std::ops::Range;
 
+use cairn_core::text::is_text;
 use cairn_packed::Packing;
 
 use super::{Cause, Change, Known, MAX_COMPARED, cause, part};
 
 /// How much of each side is shown.
 const SHOWN: usize = 32;
+const HALF_A_LINE: usize = 80;
 /// How many archives and compressions are opened inside each other.
 const MAX_DEPTH: usize = 4;
 
@@ -35,10 +37,8 @@ fn within(a: &[u8], b: &[u8], known: &Known, outer: &[String], base: usize) -> C
     let (from_a, from_b) = is_section.then(|| differing_string(a, b)).flatten().unwrap_or_default();
     let (a, b) = (&a[from_a..], &b[from_b..]);
     let offset = a.iter().zip(b).position(|(a, b)| a != b).unwrap_or(a.len().min(b.len()));
-    let shown = |bytes: &[u8]| {
-        let word = bytes[..offset].iter().rev().take(SHOWN / 2).take_while(|byte| byte.is_ascii_graphic());
-        bytes[offset - word.count()..(offset + SHOWN).min(bytes.len())].to_vec()
-    };
+    let is_text = !is_section && is_text(a) && is_text(b);
+    let shown = |bytes| if is_text { line_at(bytes, offset) } else { bytes_at(bytes, offset) }.to_vec();
     let mut parts = inner(part::name(a, offset));
     parts.retain(|name| !name.is_empty());
     let is_opaque = Packing::of(a).is_some() && offset >= 10 || a.starts_with(b"PK\x03\x04");
@@ -49,7 +49,19 @@ fn within(a: &[u8], b: &[u8], known: &Known, outer: &[String], base: usize) -> C
         cause => cause,
     };
     let offset = (base + from_a + offset) as u64;
-    Change::Content { part: parts.join(", "), offset, first: shown(a), second: shown(b), cause }
+    Change::Content { part: parts.join(", "), offset, first: shown(a), second: shown(b), cause, is_text }
+}
+
+/// The line with its line end. A very long one is cut on both sides.
+fn line_at(text: &[u8], offset: usize) -> &[u8] {
+    let before = text[..offset].iter().rev().take(HALF_A_LINE).take_while(|byte| **byte != b'\n').count();
+    let after = text[offset..].iter().take(HALF_A_LINE).take_while(|byte| **byte != b'\n').count();
+    &text[offset - before..text.len().min(offset + after + 1)]
+}
+
+fn bytes_at(bytes: &[u8], offset: usize) -> &[u8] {
+    let word = bytes[..offset].iter().rev().take(SHOWN / 2).take_while(|byte| byte.is_ascii_graphic());
+    &bytes[offset - word.count()..(offset + SHOWN).min(bytes.len())]
 }
 
 fn decompressed(file: &[u8]) -> Option<Vec<u8>> {

@@ -113,7 +113,7 @@ impl Engine {
     }
 
     /// The packages that `name` needs, all of which must have been built.
-    fn finished_needs(&self, name: &Name) -> Result<Vec<Arc<Built>>, Error> {
+    pub(super) fn finished_needs(&self, name: &Name) -> Result<Vec<Arc<Built>>, Error> {
         let needs = self.needs_of(name)?;
         let finished = self.finished_all(&needs)?;
         let (below, _) = self.tasks(&needs)?;

@@ -70,6 +70,8 @@ pub struct Build<'a> {
     pub(super) origins: Origins,
     /// The tree that each cache mount holds now, by its id.
     pub(super) caches: std::collections::BTreeMap<String, Digest>,
+    /// After a look: the step that made each tree and layer.
+    pub(super) writers: std::collections::HashMap<Digest, plan::Step>,
 }
 
 /// How many layers an image may have: Docker loads no more.
@@ -172,6 +174,7 @@ impl<'a> Build<'a> {
             look: false,
             origins: Origins::default(),
             caches: Default::default(),
+            writers: Default::default(),
         })
     }
 
@@ -220,6 +223,9 @@ impl<'a> Build<'a> {
         let step = self.shown(at);
         let place = self.place(at);
         self.times.push(StepTime { step: step.clone(), place, seconds: Some(seconds), cpu_seconds, cached });
+        if self.look {
+            return;
+        }
         self.package.tell(&match cached {
             true => Event::StepCached { step, seconds },
             false => Event::StepFinished { step, seconds },
@@ -421,6 +427,10 @@ impl<'a> Build<'a> {
         make: impl FnOnce(&mut Self, &Path) -> Result<Made, Cause>,
     ) -> Result<(), Cause> {
         if let Some(record) = self.known(&key)? {
+            if self.look {
+                let ids = record.layer.map(|(layer, _)| layer).into_iter().chain([record.tree]);
+                self.writers.extend(ids.map(|id| (id, at.step.clone())));
+            }
             self.done(at, Some(&record), true);
             self.found.extend([key, Origins::key(&record.tree)]);
             add(files, &record);

@@ -10,17 +10,23 @@ use crate::args::{Reproduce, WitnessName};
 use crate::output::difference_json;
 use crate::output::{Output, print_json, visible};
 use cairn_build::drivers::Foreign;
+use cairn_build::reproduce::advice::advice;
 use cairn_build::reproduce::second_site::SecondSite;
 use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
 use cairn_build::reproduce::{ReproduceError, Reproduced, ledger, recorded};
 use cairn_build::{Built, Engine};
 use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::graph;
+use cairn_core::hint::Hint;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
+use std::io::IsTerminal;
 use std::sync::Arc;
+
+/// How many differences a terminal shows. A pipe gets them all.
+const SHOWN: usize = 5;
 
 /// Builds again and compares, image by image.
 pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()> {
@@ -75,7 +81,10 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
         })?;
         let different = results.iter().map(|(_, result)| result).filter(|result| !result.is_equal());
         names.extend(different.map(|result| result.first.record.name.to_string()));
-        results.iter().for_each(|(_, result)| show(result, output));
+        for (_, result) in &results {
+            show(result, output);
+            explain(workspace, &engine, result, output);
+        }
         if args.record {
             record(root, &results, &names)?;
         }
@@ -144,10 +153,41 @@ fn show(result: &Reproduced, output: Output) {
         println!("equal {name} {first} ({})", result.witness);
     } else {
         println!("DIFFERENT {name} ({})\n  first  {first}\n  second {}", result.witness, result.second);
-        for difference in &result.differences {
+        let most = if std::io::stdout().is_terminal() { SHOWN } else { usize::MAX };
+        for difference in result.differences.iter().take(most) {
             println!("  {}", visible(difference.to_string()));
         }
+        if let more @ 1.. = result.differences.len().saturating_sub(most) {
+            println!("  and {more} more, which are listed if you redirect the output");
+        }
     }
+}
+
+/// Says what a result means. This goes to standard error, because scripts read the result.
+fn explain(workspace: &Workspace, engine: &Engine, result: &Reproduced, output: Output) {
+    if output.json {
+        return;
+    }
+    let first = &result.first.record;
+    if result.is_equal() {
+        if first.had_network() {
+            output.warn(
+                "both builds had a network. If a RUN line makes unpinned downloads, the image is equal only until \
+                 they change; a lock file pins them",
+            );
+        }
+        return;
+    }
+    match workspace.digests().ok().and_then(|digests| digests.get(&first.name)).map(|entry| entry.image) {
+        Some(image) if image == first.image => eprintln!("The first image is the recorded one."),
+        Some(image) if image == result.second => {
+            let rebuild = workspace.scope().render(&Hint::Command(format!("build --rebuild {}", first.name)));
+            eprintln!("The second image is the recorded one. To replace the first in your store: {rebuild}");
+        }
+        Some(_) => eprintln!("Neither image is the recorded one."),
+        None => {}
+    }
+    advice(engine, result).iter().for_each(|line| eprintln!("{}", visible(line)));
 }
 
 fn failed(error: &ReproduceError, site: &SecondSite) -> Failure {

@@ -101,7 +101,7 @@ pub fn members(step: &Step) -> Vec<(&'static str, Value)> {
 /// One difference between two images.
 pub fn difference_json(difference: &Difference) -> Value {
     let mut members = vec![("path", Value::from(difference.path.as_str()))];
-    if let Change::Content { part, offset, first, second, cause } = &difference.change {
+    if let Change::Content { part, offset, first, second, cause, .. } = &difference.change {
         members.push(("part", part.as_str().into()));
         members.push(("offset", Value::Number(*offset as i64)));
         members.push(("first", first.escape_ascii().to_string().into()));
