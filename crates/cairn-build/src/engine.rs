@@ -57,6 +57,7 @@ use crate::error::Error;
 use crate::progress::{Progress, Silent};
 use crate::record::BuildRecord;
 use crate::request::Circumstances;
+use crate::secrets::Secrets;
 use crate::sources::{NoSources, Sources};
 use cairn_core::digests::Digests;
 use workers::Workers;
@@ -68,7 +69,7 @@ use pulled::Prebuilt;
 pub use shell::{Shell, ShellEnd, Streams};
 pub use stage::StepTime;
 
-/// How a build is done. Except for the network, none of it reaches a result.
+/// How a build is done. Except for the network and secrets, none of it reaches a result.
 #[derive(Clone, Debug)]
 pub struct Options {
     /// Packages built at once.
@@ -96,6 +97,8 @@ pub struct Options {
     pub network: bool,
     /// Variables such as `HTTPS_PROXY` for those lines.
     pub proxies: Vec<(String, String)>,
+    /// What an application's RUN lines may mount.
+    pub secrets: Secrets,
     /// The layers of the image of [`crate::emulator::TWINS`], if emulated steps are to use it.
     pub twins: Vec<Digest>,
 }
@@ -114,6 +117,7 @@ impl Default for Options {
             exact_modes: false,
             network: false,
             proxies: Vec::new(),
+            secrets: Secrets::default(),
             twins: Vec::new(),
         }
     }

@@ -282,6 +282,8 @@ pub enum Cause {
     #[error(transparent)]
     Copy(#[from] copy::Error),
     #[error(transparent)]
+    Secret(#[from] crate::secrets::Error),
+    #[error(transparent)]
     Source(#[from] SourceError),
     #[error(transparent)]
     User(#[from] users::Error),

@@ -30,6 +30,7 @@
 #![forbid(unsafe_code)]
 
 // From below: no directory uses one that stands after it.
+pub mod secrets;
 pub mod steps;
 
 pub mod files;

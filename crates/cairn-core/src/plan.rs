@@ -139,6 +139,8 @@ pub struct Run {
     pub wants_network: bool,
     /// In the order of the flags.
     pub mounts: Vec<RunMount>,
+    /// Never in a package.
+    pub secrets: Vec<SecretMount>,
     /// Files that must exist read-only in `/dev/pipes` with mode 0755 while it runs
     /// (a here-document that starts with `#!`).
     pub files: Vec<InlineFile>,
@@ -155,7 +157,20 @@ pub struct RunMount {
     pub kind: MountKind,
 }
 
-/// The kinds of [`RunMount`]; secrets and SSH agents are refused.
+/// `RUN --mount=type=secret`. The value is never part of a plan.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct SecretMount {
+    pub id: String,
+    /// The absolute path of the file that holds it.
+    pub target: Option<String>,
+    /// The variable that holds it.
+    pub env: Option<String>,
+    pub required: bool,
+    pub mode: u32,
+    pub owner: (u32, u32),
+}
+
+/// The kinds of [`RunMount`].
 #[derive(Clone, Debug, PartialEq)]
 pub enum MountKind {
     /// Files of the context, a stage or an image. If writable, what is written is

@@ -33,7 +33,7 @@ impl Emulation {
         let script = format!("#!{PLACE}/bin/qemu -cpu\n").into_bytes();
         let mut mounts = vec![
             tree(std::slice::from_ref(&self.directory), "bin"),
-            Mount::File { data: script, mode: 0o555, target: format!("{PLACE}/{}", self.cpu) },
+            Mount::File { data: script, mode: 0o555, owner: (0, 0), target: format!("{PLACE}/{}", self.cpu) },
         ];
         mounts.extend((!self.twins.is_empty()).then(|| tree(&self.twin_layers, "twins")));
         mounts

@@ -23,6 +23,7 @@ mod error;
 mod filter;
 mod init;
 mod machine;
+mod mask;
 mod network;
 mod notes;
 mod outcome;

@@ -35,8 +35,12 @@ const ETHERNET_HEADER: usize = 14;
 
 /// The files that name resolution needs, to add to the mounts of a request with a network.
 pub fn resolver_files() -> [Mount; 2] {
-    let file =
-        |target: &str, text: String| Mount::File { data: text.into(), mode: 0o644, target: target.into() };
+    let file = |target: &str, text: String| Mount::File {
+        data: text.into(),
+        mode: 0o644,
+        owner: (0, 0),
+        target: target.into(),
+    };
     [
         file("/etc/hosts", "127.0.0.1 localhost\n".into()),
         file("/etc/resolv.conf", format!("nameserver {RESOLVER}\n")),

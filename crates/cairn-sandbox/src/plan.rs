@@ -126,6 +126,7 @@ pub enum What {
     File {
         data: Vec<u8>,
         mode: u32,
+        owner: (u32, u32),
     },
     Tmpfs {
         size: Option<CString>,
@@ -352,7 +353,9 @@ fn what(mount: &Mount, index: usize) -> Result<What, Error> {
             let path = if path.is_empty() { "." } else { path };
             What::Tree { lower: host_paths("mounts", lower)?, path: c_string("mounts", path.as_bytes())? }
         }
-        Mount::File { data, mode, .. } => What::File { data: data.clone(), mode: *mode },
+        Mount::File { data, mode, owner, .. } => {
+            What::File { data: data.clone(), mode: *mode, owner: *owner }
+        }
         Mount::Tmpfs { size, .. } => {
             let size = size.map(|size| c_string("mounts", size.to_string().as_bytes()));
             What::Tmpfs { size: size.transpose()? }

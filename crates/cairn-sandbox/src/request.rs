@@ -58,6 +58,8 @@ pub struct Request {
     pub limits: Limits,
     /// Takes what the command prints, through a pipe. `None` discards it.
     pub log: Option<File>,
+    /// Values that the log shows as `****`.
+    pub masked: Vec<Vec<u8>>,
     /// A terminal for a person to use the sandbox by hand: standard input, output
     /// and error. `None`, as in every build, makes standard input empty.
     pub terminal: Option<File>,
@@ -87,6 +89,7 @@ impl Request {
             fixed_locale: true,
             limits: Limits::default(),
             log: None,
+            masked: Vec::new(),
             terminal: None,
             conditions: Conditions::default(),
         }
@@ -139,6 +142,8 @@ pub enum Mount {
         data: Vec<u8>,
         /// Its permissions.
         mode: u32,
+        /// Its user and group. Without root, it always belongs to the command's user.
+        owner: (u32, u32),
         /// Absolute path inside.
         target: String,
     },

@@ -30,7 +30,8 @@ use std::ops::Range;
 use std::os::fd::{AsFd, IntoRawFd, OwnedFd};
 
 use rustix::fs::{
-    AtFlags, CWD, FileType, Mode, OFlags, ResolveFlags, fstat, mkdirat, openat, openat2, unlinkat,
+    AtFlags, CWD, FileType, Gid, Mode, OFlags, ResolveFlags, Uid, chownat, fstat, mkdirat, openat, openat2,
+    unlinkat,
 };
 use rustix::io::Errno;
 use rustix::mount::{
@@ -134,9 +135,13 @@ fn make(
             part_of_layers(stage, &[], path, Some([&upper, &work]))
         }
         What::Tree { lower, path } => part_of_layers(stage, lower, path, None),
-        What::File { data, mode } => {
+        What::File { data, mode, owner } => {
             let dir = new_directory(stage, name.as_c_str(), 0o755)?;
             let file = memory_file(&dir, c"file", data, *mode)?;
+            if !rootless {
+                let (uid, gid) = (Uid::from_raw_unchecked(owner.0), Gid::from_raw_unchecked(owner.1));
+                chownat(&dir, c"file", Some(uid), Some(gid), AtFlags::empty())?;
+            }
             let view = match rootless.then(|| veiled(stage, &dir, stage, work.as_c_str())) {
                 Some(Ok(veiled)) => {
                     // A part can be taken only of what is attached.

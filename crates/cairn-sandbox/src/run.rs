@@ -17,6 +17,7 @@ use rustix::process::{Signal, WaitId, WaitIdOptions, pidfd_send_signal, waitid};
 use crate::cgroup::Group;
 use crate::error::Error;
 use crate::init;
+use crate::mask::Mask;
 use crate::outcome::{Outcome, Refusal, Status};
 use crate::plan::Plan;
 use crate::remedy::{FIRST_STEP, is_limit};
@@ -189,6 +190,7 @@ struct Log<'a> {
     open: bool,
     file: &'a File,
     buffer: Vec<u8>,
+    mask: Mask<'a>,
 }
 
 impl<'a> Log<'a> {
@@ -198,15 +200,17 @@ impl<'a> Log<'a> {
         let (pipe, end) =
             pipe_with(PipeFlags::CLOEXEC).map_err(|errno| isolation("make a pipe for the log", errno))?;
         plan.output = Some(end);
-        Ok(Some(Log { pipe, open: true, file, buffer: vec![0; 64 << 10] }))
+        Ok(Some(Log { pipe, open: true, file, buffer: vec![0; 64 << 10], mask: Mask::new(&request.masked) }))
     }
 
     /// Copy what there is, and wait for it if need be; whether there may be more.
     fn copy(&mut self) -> bool {
         match rustix::io::read(&self.pipe, &mut self.buffer[..]) {
-            Ok(0) => self.open = false,
-            // A log that cannot be written, on a full disk, must not stop the command.
-            Ok(length) => drop(self.file.write_all(&self.buffer[..length])),
+            Ok(length) => {
+                self.open = length != 0;
+                // A log that cannot be written, on a full disk, must not stop the command.
+                let _ = self.file.write_all(&self.mask.pass(&self.buffer[..length]));
+            }
             Err(Errno::INTR) => {}
             Err(_) => self.open = false,
         }

@@ -261,7 +261,7 @@ fn mounts_appear_for_the_run_only() {
         Mount::Tree { lower: vec![over, source.clone()], path: "/link/er".into(), target: "/tree".into() },
         Mount::Tmpfs { target: "/tmp".into(), size: Some(65536) },
         Mount::Bind { source: source.join("deep/er/file"), target: "/tmp/a/b".into(), read_only: true },
-        Mount::File { data: b"here".to_vec(), mode: 0o755, target: "/dev/pipes/EOF".into() },
+        Mount::File { data: b"here".to_vec(), mode: 0o755, owner: (0, 0), target: "/dev/pipes/EOF".into() },
     ];
     let log = rig
         .inside(

@@ -28,6 +28,8 @@ pub struct Overrides {
     pub target: Option<String>,
     /// `NAME=VALUE`, or a `NAME` whose value is in the environment.
     pub build_args: Vec<String>,
+    /// Where each secret is, as in `id=NAME,src=FILE`.
+    pub secrets: Vec<String>,
     pub allow_network: bool,
 }
 
@@ -57,11 +59,16 @@ impl Application {
     pub(crate) fn arguments(&self) -> ApplicationArguments {
         let is_here = std::env::current_dir().is_ok_and(|here| here == self.dir);
         let directory = if is_here { ".".to_owned() } else { quote(&self.dir.to_string_lossy()) };
-        let Overrides { file, target, build_args, allow_network } = &self.overrides;
+        let Overrides { file, target, build_args, secrets, allow_network } = &self.overrides;
         let mut options = String::new();
         options.extend(file.iter().map(|file| format!("-f {} ", quote(&file.to_string_lossy()))));
         options.extend(target.iter().map(|stage| format!("--target {} ", quote(stage))));
-        options.extend(build_args.iter().map(|arg| format!("--build-arg {} ", quote(arg))));
+        // Hints end up in the logs of CI jobs, and people pass tokens as build arguments.
+        options.extend(build_args.iter().map(|arg| match arg.split_once('=') {
+            Some((name, _)) => format!("--build-arg {}=VALUE ", quote(name)),
+            None => format!("--build-arg {} ", quote(arg)),
+        }));
+        options.extend(secrets.iter().map(|secret| format!("--secret {} ", quote(secret))));
         if *allow_network {
             options += "--allow-network ";
         }

@@ -58,6 +58,7 @@ impl Workspace {
         let options = Options {
             network: overrides.allow_network,
             proxies: overrides.proxies(),
+            secrets: self.secrets()?.clone(),
             twins: self.twins(chosen)?,
             jobs: chosen.jobs.unwrap_or_else(|| parallel::cpus().div_ceil(2)),
             circumstances: Circumstances { cpus: chosen.cpus.unwrap_or(2), ..Circumstances::default() },

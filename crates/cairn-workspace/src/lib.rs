@@ -33,6 +33,7 @@ pub use application::{Application, Overrides};
 pub use build::{BuildOptions, missing_cross_inputs};
 
 use cairn_build::Progress;
+use cairn_build::secrets::Secrets;
 use cairn_core::digests::Digests;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::hint::Scope;
@@ -92,6 +93,7 @@ struct ProjectParts {
     root: Lazy<PathBuf>,
     tree: Lazy<Arc<Tree>>,
     digests: Lazy<Digests>,
+    secrets: Lazy<Secrets>,
     fetcher: Lazy<Arc<Fetcher>>,
     #[cfg(feature = "whole")]
     settings: Lazy<cairn_app::settings::Settings>,
@@ -183,6 +185,13 @@ impl Workspace {
         let directory = self.platform().digests();
         once(&self.parts.digests, || {
             Digests::load(&self.root()?.join(directory)).map_err(doing(format!("read {directory}/")))
+        })
+    }
+
+    /// Read only once, because a secret can come from a pipe.
+    fn secrets(&self) -> Result<&Secrets> {
+        once(&self.parts.secrets, || {
+            Secrets::read(self.application().map_or(&[], |chosen| &chosen.overrides.secrets))
         })
     }
 

@@ -58,8 +58,7 @@ pub(crate) fn select(tree: &Workspace, operands: Operands) -> Result<Option<Appl
     };
     let Some(dir) = dir else {
         if overrides != Overrides::default() {
-            let misplaced =
-                "-f, --target, --build-arg and --allow-network are for applications, never for packages";
+            let misplaced = "-f, --target, --build-arg, --secret and --allow-network are for applications, never for packages";
             return Err(Failure::usage(misplaced).suggest("build DIRECTORY"));
         }
         return Ok(None);

@@ -90,7 +90,7 @@ class Build(ApplicationTest):
         application, self.dir = self.dir, self.root
         file = (application / "Dockerfile").rename(application / "other")
         said = self.cairn("build", "-f", file, "--build-arg=WORDS=two words", application, status=1)
-        log, shell = map(shlex.split, re.findall("Hint: cairn (.*)", said))
+        log, shell = map(shlex.split, re.findall("Hint: cairn (.*)", said.replace("=VALUE", "='two words'")))
         self.assertIn("TWO WORDS", self.cairn(*log))
         self.assertIn("two words", self.cairn(*shell, "--", "cat", "/words").splitlines())
 

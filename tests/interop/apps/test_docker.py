@@ -32,6 +32,16 @@ class Docker(ApplicationTest):
                 self.with_shell(lines)
                 self.assertEqual(self.digest(), buildkit.digest(self.dir))
 
+    def test_secrets_have_dockers_paths_and_owners_and_leave_no_trace(self) -> None:
+        file = buildkit.SHARED / "secret"
+        file.write_text("example")
+        self.with_shell(
+            "RUN --mount=type=secret,id=a --mount=type=secret,id=absent stat -c '%n %a %u %s' /run/secrets/* >/one\n"
+            "RUN --mount=type=secret,target=/new/a,uid=5,gid=6,mode=0440 stat -c '%a %u %g %s' /new/a >/two"
+        )
+        option = f"--secret=id=a,src={file}"
+        self.assertEqual(self.digest(option), buildkit.digest(self.dir, option))
+
     def test_also_on_a_pinned_image(self) -> None:
         self.write("Dockerfile", f"FROM {HOST}/{TOP}@{World(signed()).recorded(TOP)}\nCOPY Dockerfile /\n")
         self.assertEqual(self.digest(), buildkit.digest(self.dir))

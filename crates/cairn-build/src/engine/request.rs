@@ -13,7 +13,7 @@ use std::fs::File;
 use std::path::PathBuf;
 
 use cairn_core::digest::Digest;
-use cairn_core::plan::InlineFile;
+use cairn_core::plan::{InlineFile, SecretMount};
 use cairn_core::platform::Platform;
 use cairn_sandbox as sandbox;
 
@@ -42,6 +42,8 @@ pub struct Request {
     pub groups: Vec<u32>,
     /// What is mounted, in order.
     pub mounts: Vec<Mount>,
+    /// Where secrets appear. As in Docker, another value does not run the step again.
+    pub secrets: Vec<SecretMount>,
     /// Here-documents that are files.
     pub files: Vec<InlineFile>,
     /// The result becomes a layer.
@@ -157,6 +159,13 @@ impl Request {
         if self.is_application {
             key.text("application").number(self.network.into());
         }
+        for SecretMount { id, target, env, required, mode, owner } in &self.secrets {
+            key.text(id).text(target.as_deref().unwrap_or_default()).text(env.as_deref().unwrap_or_default());
+            key.number((*required).into())
+                .number((*mode).into())
+                .number(owner.0.into())
+                .number(owner.1.into());
+        }
         key.finish()
     }
 
@@ -189,6 +198,7 @@ impl Request {
         mounts.extend(self.files.iter().map(|file| sandbox::Mount::File {
             data: file.data.clone(),
             mode: 0o755,
+            owner: (0, 0),
             target: format!("{PIPES}/{}", file.name),
         }));
         if self.network {
@@ -212,6 +222,7 @@ impl Request {
             fixed_locale: !self.is_application,
             limits: circumstances.limits.clone(),
             log: Some(places.log),
+            masked: Vec::new(),
             terminal: None,
             conditions: circumstances.conditions.clone(),
         }
@@ -262,6 +273,7 @@ mod tests {
             mounts: Vec::new(),
             files: Vec::new(),
             layer: false,
+            secrets: Vec::new(),
             is_application: false,
             network: false,
             platform: Platform::Amd64,

@@ -7,6 +7,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use cairn_core::plan::{self, CopyFrom, MountKind};
+use cairn_sandbox::{Outcome, Refusal};
 
 use super::order::BOOTSTRAP;
 use super::stage::{At, Build, Files, Made, Output, new_root};
@@ -91,6 +92,7 @@ impl Build<'_> {
             gid,
             groups: users::groups(&op.user, gid, &view)?,
             mounts,
+            secrets: op.secrets.clone(),
             files: op.files.clone(),
             layer: at.output != Output::Tree,
             is_application: self.package.source.application.is_some(),
@@ -190,7 +192,10 @@ impl Build<'_> {
             to_run.below = ownership::below(&engine.store, &request.chain, below, request.uid)?;
         }
         engine.emulate(self.package.name, &mut to_run)?;
-        let outcome = cairn_sandbox::run(&to_run);
+        let outcome = match engine.options.secrets.provide(&request.secrets, &mut to_run) {
+            Ok(()) => self.run_in_sandbox(at, &to_run),
+            Err(error) => Err(error.into()),
+        };
         self.logs.end(&mut entry, outcome.as_ref().is_ok_and(|outcome| outcome.succeeded()))?;
         let outcome = outcome?;
         if !outcome.succeeded() {
@@ -213,6 +218,22 @@ impl Build<'_> {
             }
         }
         Ok(Made { links, plain, command_cpu_time: outcome.cpu_time })
+    }
+
+    /// Background processes end with the step. Gradle and gpg leave daemons, so that does not fail an application.
+    fn run_in_sandbox(&self, at: At<'_>, request: &cairn_sandbox::Request) -> Result<Outcome, Cause> {
+        let mut outcome = cairn_sandbox::run(request)?;
+        if self.package.source.application.is_some()
+            && let Some(Refusal::LeftProcesses(names)) = &outcome.reason
+        {
+            self.package.warn(format!(
+                "{} left processes running, which cairn ended: {}",
+                self.place(at),
+                names.join(", ")
+            ));
+            outcome.reason = None;
+        }
+        Ok(outcome)
     }
 
     /// Makes what the writable mounts bind.

@@ -125,6 +125,7 @@ impl Shell<'_> {
             mounts: Vec::new(),
             files: Vec::new(),
             layer: false,
+            secrets: Vec::new(),
             is_application: self.engine.tree.packages[&self.name].application.is_some(),
             network: self.engine.options.network,
             platform: self.engine.tree.platform,

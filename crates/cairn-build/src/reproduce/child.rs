@@ -8,6 +8,7 @@ use crate::Engine;
 use crate::diff::Known;
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::reproduce::{Same, Witness, conditions};
+use crate::secrets::Secrets;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::BTreeMap;
@@ -30,6 +31,7 @@ pub struct Child<'a> {
     same: Vec<Same>,
     known: Known,
     options: Vec<String>,
+    secrets: Secrets,
 }
 
 impl<'a> Child<'a> {
@@ -91,7 +93,16 @@ impl<'a> Child<'a> {
             (None, None) => "elsewhere".to_owned(),
         };
         let (store, known) = (site.store(number), Known::default());
-        Child { site, name, store, engine: foreign, same: Vec::new(), known, options }
+        Child {
+            site,
+            name,
+            store,
+            engine: foreign,
+            same: Vec::new(),
+            known,
+            options,
+            secrets: engine.options.secrets.clone(),
+        }
     }
 
     fn command(&self, names: &[Name]) -> std::io::Result<Command> {
@@ -137,6 +148,8 @@ impl Witness for Child<'_> {
 
     fn build(&mut self, names: &[Name]) -> Result<BTreeMap<Name, Digest>, String> {
         let mut command = self.command(names).map_err(|error| error.to_string())?;
+        let secrets = self.secrets.for_child().map_err(|error| error.to_string())?;
+        command.args(secrets.iter().map(|(option, _)| option));
         let child = command.stderr(Stdio::inherit()).spawn().map_err(|error| error.to_string())?;
         let output = child.wait_with_output().map_err(|error| error.to_string())?;
         if !output.status.success() {

@@ -16,6 +16,9 @@ pub struct Dockerfile {
     /// A build argument; without a value, that of the environment. Can be repeated
     #[arg(long, value_name = "NAME[=VALUE]", help_heading = HEADING)]
     pub build_arg: Vec<String>,
+    /// A secret for RUN --mount=type=secret: id=NAME,src=FILE or id=NAME,env=VARIABLE. Can be repeated
+    #[arg(long, value_name = "FIELDS", help_heading = HEADING)]
+    pub secret: Vec<String>,
     /// Give a network to the RUN lines that do not say --network=none
     #[arg(long, help_heading = HEADING)]
     pub allow_network: bool,

@@ -79,9 +79,9 @@ fn words(given: &[String]) -> Operands {
 
 impl Dockerfile {
     fn with(&self, given: &[String]) -> Operands {
-        let Dockerfile { file, target, build_arg, allow_network } = self.clone();
+        let Dockerfile { file, target, build_arg, secret, allow_network } = self.clone();
         Operands {
-            overrides: Overrides { file, target, build_args: build_arg, allow_network },
+            overrides: Overrides { file, target, build_args: build_arg, secrets: secret, allow_network },
             ..words(given)
         }
     }

@@ -54,6 +54,11 @@ pub fn mount_fields(value: &Word) -> Vec<Word> {
 
 /// Parses one flag; values that hold variables are judged when they are known.
 pub(super) fn parse(parser: &Parser<'_>, value: &Word) -> Result<Mount, Error> {
+    // An application's plan reads secret mounts. It refuses an SSH mount only in a stage that the target needs.
+    let is_left_to_plan = parser.is_application
+        && mount_fields(value)
+            .iter()
+            .any(|field| matches!(&*field.text.to_ascii_lowercase(), "type=secret" | "type=ssh"));
     let mut fields = Vec::new();
     for field in mount_fields(value) {
         let (key, value) = match field.text.find('=') {
@@ -63,11 +68,9 @@ pub(super) fn parse(parser: &Parser<'_>, value: &Word) -> Result<Mount, Error> {
         let name = key.text.to_ascii_lowercase();
         let error =
             |message: String, expected: String| Err(parser.source.error(field.span(), message, expected));
-        // The plan refuses these, so that they may stand in a stage that the target does not need.
-        let is_secret = |kind: &Word| matches!(kind.text.as_str(), "secret" | "ssh");
-        if parser.is_application && name == "type" && value.as_ref().is_some_and(is_secret) {
-            fields = vec![(name, value)];
-            break;
+        if is_left_to_plan {
+            fields.push((name, value));
+            continue;
         }
         if !MOUNT_KEYS.contains(&name.as_str()) {
             let message = format!("a mount has no {:?}", key.text);

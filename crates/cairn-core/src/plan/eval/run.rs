@@ -1,5 +1,7 @@
 //! `RUN`: the command line, its here-documents and its mounts.
 
+mod secret;
+
 use super::Planner;
 use super::files;
 use crate::containerfile::{Command, Error, Instruction, Mount, Run as RunLine, Word, mount_kind};
@@ -26,12 +28,21 @@ pub(super) fn run(
         planner.recipe.error(instruction.span, message, expected)
     })?;
     planner.spend(instruction.span, state.env.size())?;
-    let mounts = line.mounts.iter().map(|line| mount(planner, state, stage, line));
+    let (mut mounts, mut secrets) = (Vec::new(), Vec::new());
+    for line in &line.mounts {
+        let kind = line.fields.iter().rfind(|(key, _)| key == "type").and_then(|(_, kind)| kind.as_ref());
+        if kind.is_some_and(|kind| kind.text.eq_ignore_ascii_case("secret")) {
+            secrets.push(secret::read(planner, state, line)?);
+        } else {
+            mounts.push(mount(planner, state, stage, line)?);
+        }
+    }
     let run = Run {
         env: state.env.to_vec(),
         cwd: state.cwd().to_owned(),
         user,
-        mounts: mounts.collect::<Result<_, _>>()?,
+        mounts,
+        secrets,
         files,
         argv,
         wants_network: line.wants_network,
@@ -189,7 +200,8 @@ impl Fields {
             }
             "uid" => self.uid = Some(number(10).ok_or(wrong("a number"))?),
             "gid" => self.gid = Some(number(10).ok_or(wrong("a number"))?),
-            other => unreachable!("{other} was checked to be a known key"),
+            // Only an SSH mount gets here with other keys, and its type is refused.
+            _ => {}
         }
         Ok(())
     }
