@@ -123,7 +123,7 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
         let Some((digest, image)) = (order.image)(image) else { continue };
         let archive = File::create(script.add_dependency(name, &image.config)?)?;
         let mut out = BufWriter::with_capacity(1 << 20, archive);
-        layout::export(order.store, &[(format!("{name}:plain"), digest)], &mut out)?;
+        layout::export(order.store, &[(format!("{name}:plain"), digest)], layout::Tags::Exact, &mut out)?;
         out.flush()?;
     }
     if let Some(reason) = script.translate(&without_modes(&order.package.recipe.text, order.plan))? {

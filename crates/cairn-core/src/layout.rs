@@ -53,22 +53,40 @@ pub enum Error {
     Read { path: PathBuf, source: io::Error },
 }
 
+/// The names under which Docker loads an image.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tags {
+    /// Only the given one.
+    Exact,
+    /// A name in `localhost/`, where no engine asks a registry, is also known without that, and as `latest`.
+    WithAliases,
+}
+
 /// Writes the images, each with its name, into one file.
 ///
-/// A name without a tag gets `latest`. A name in `localhost/`, where no engine asks a registry of
-/// strangers, is also known without that, and as `latest`. Every byte is hashed on its way; after an error
+/// A name without a tag gets `latest`. Every byte is hashed on its way; after an error
 /// what has been written to `out` must be thrown away.
-pub fn export<W: Write>(store: &Store, images: &[(String, Digest)], out: W) -> Result<(), Error> {
+pub fn export<W: Write>(store: &Store, images: &[(String, Digest)], tags: Tags, out: W) -> Result<(), Error> {
     let named = named(store, images)?;
-    Ok(write_tar(store, &named, gzip::Stored::new(out)?)?.finish()?.flush()?)
+    Ok(write_tar(store, &named, tags, gzip::Stored::new(out)?)?.finish()?.flush()?)
 }
 
 /// Like [`export`], without the gzip wrapper: scanners, crane and oras read only a plain tar.
-pub fn export_tar<W: Write>(store: &Store, images: &[(String, Digest)], out: W) -> Result<(), Error> {
-    Ok(write_tar(store, &named(store, images)?, out)?.flush()?)
+pub fn export_tar<W: Write>(
+    store: &Store,
+    images: &[(String, Digest)],
+    tags: Tags,
+    out: W,
+) -> Result<(), Error> {
+    Ok(write_tar(store, &named(store, images)?, tags, out)?.flush()?)
 }
 
-fn write_tar<W: Write>(store: &Store, named: &BTreeMap<ImageName, Loaded>, out: W) -> Result<W, Error> {
+fn write_tar<W: Write>(
+    store: &Store,
+    named: &BTreeMap<ImageName, Loaded>,
+    tags: Tags,
+    out: W,
+) -> Result<W, Error> {
     let mut writer = Writer::new(out);
     add_directory(&mut writer, "blobs")?;
     add_directory(&mut writer, "blobs/sha256")?;
@@ -76,7 +94,7 @@ fn write_tar<W: Write>(store: &Store, named: &BTreeMap<ImageName, Loaded>, out: 
         copy_blob(store, &mut writer, &digest, size)?;
     }
     document(&mut writer, "index.json", &index(named))?;
-    document(&mut writer, "manifest.json", &docker_manifest(named))?;
+    document(&mut writer, "manifest.json", &docker_manifest(named, tags))?;
     document(&mut writer, "oci-layout", &version())?;
     Ok(writer.finish()?)
 }
@@ -176,7 +194,10 @@ impl ImageName {
     }
 
     /// For Docker, which takes many.
-    fn all(&self) -> Vec<String> {
+    fn all(&self, tags: Tags) -> Vec<String> {
+        if tags == Tags::Exact {
+            return vec![format!("{}:{}", self.repository, self.tag)];
+        }
         let mut names = vec![self.short()];
         if self.repository.starts_with(LOCAL) {
             names.push(self.with_registry());
@@ -219,12 +240,12 @@ fn index(images: &BTreeMap<ImageName, Loaded>) -> Value {
     Index { manifests: entries.collect() }.into_json()
 }
 
-fn docker_manifest(images: &BTreeMap<ImageName, Loaded>) -> Value {
+fn docker_manifest(images: &BTreeMap<ImageName, Loaded>, tags: Tags) -> Value {
     let entries = images.iter().map(|(reference, Loaded { image, .. })| {
         let layers = image.layers.iter().map(|layer| blob_path(&layer.digest));
         Value::object([
             ("Config", blob_path(&image.config_digest).into()),
-            ("RepoTags", Value::strings(reference.all())),
+            ("RepoTags", Value::strings(reference.all(tags))),
             ("Layers", Value::strings(layers)),
         ])
     });

@@ -6,7 +6,7 @@ use std::process::Command;
 
 use cairn_core::digest::Digest;
 use cairn_core::image::{Config, History, Layer, assemble};
-use cairn_core::layout::{Error, export};
+use cairn_core::layout::{Error, Tags, export};
 use cairn_core::store::Store;
 use cairn_core::tar::{Entry, Kind, Writer};
 
@@ -73,10 +73,10 @@ fn the_same_images_give_the_same_file_in_any_order() {
     let store = Store::open(&scratch.join("home")).expect("a new store");
     let mut images = two_images(&store);
     let mut first = Vec::new();
-    export(&store, &images, &mut first).expect("the images are whole");
+    export(&store, &images, Tags::WithAliases, &mut first).expect("the images are whole");
     images.reverse();
     let mut second = Vec::new();
-    export(&store, &images, &mut second).expect("the images are whole");
+    export(&store, &images, Tags::WithAliases, &mut second).expect("the images are whole");
     assert_eq!(Digest::of(&first), Digest::of(&second));
     // A change of this digest breaks the promise that old and new versions agree.
     let pinned = "sha256:0b7a312201d10dcc38fc59fa14f7036f32184f2d5099ffd5666c06f84dd0126b";
@@ -90,7 +90,8 @@ fn a_local_image_has_a_name_that_no_registry_is_asked_for() {
     let store = Store::open(&scratch.join("home")).expect("a new store");
     let (manifest, _) = image(&store, "text");
     let mut file = Vec::new();
-    export(&store, &[("localhost/core/one:1.0".to_owned(), manifest)], &mut file).expect("whole");
+    export(&store, &[("localhost/core/one:1.0".to_owned(), manifest)], Tags::WithAliases, &mut file)
+        .expect("whole");
     let text = String::from_utf8_lossy(&file);
     for names in [
         r#""RepoTags":["core/one:1.0","localhost/core/one:1.0","localhost/core/one:latest"]"#,
@@ -112,12 +113,12 @@ fn a_flipped_byte_in_any_blob_stops_the_export() {
         let mut bad = good.clone();
         bad[good.len() / 2] ^= 1;
         fs::write(&path, bad).expect("the blob is writable");
-        let result = export(&store, &[("a".to_owned(), manifest)], std::io::sink());
+        let result = export(&store, &[("a".to_owned(), manifest)], Tags::WithAliases, std::io::sink());
         let error = result.expect_err("exported a damaged image").to_string();
         assert!(error.contains("damaged"), "{error}");
         fs::write(&path, good).expect("the blob is writable");
     }
-    export(&store, &[("a".to_owned(), manifest)], std::io::sink()).expect("whole again");
+    export(&store, &[("a".to_owned(), manifest)], Tags::WithAliases, std::io::sink()).expect("whole again");
 }
 
 #[test]
@@ -126,11 +127,11 @@ fn a_name_that_engines_would_read_differently_is_refused() {
     let store = Store::open(&scratch.join("home")).expect("a new store");
     let (manifest, _) = image(&store, "text");
     for name in ["", "A", "a/", "/a", "a//b", "a:", "a:b:c", "a b", "../a", "-a", "a@b", "ä"] {
-        let result = export(&store, &[(name.to_owned(), manifest)], std::io::sink());
+        let result = export(&store, &[(name.to_owned(), manifest)], Tags::WithAliases, std::io::sink());
         assert!(matches!(result, Err(Error::Name { .. })), "{name:?}");
     }
     let twice = [("a".to_owned(), manifest), ("a:latest".to_owned(), manifest)];
-    let result = export(&store, &twice, std::io::sink());
+    let result = export(&store, &twice, Tags::WithAliases, std::io::sink());
     assert!(matches!(result, Err(Error::NameTwice { .. })));
 }
 
@@ -141,7 +142,7 @@ fn skopeo_copies_each_image_and_sees_its_digest() {
     let store = Store::open(&scratch.join("home")).expect("a new store");
     let images = two_images(&store);
     let file = scratch.join("images.tgz");
-    export(&store, &images, File::create(&file).expect("writable")).expect("whole");
+    export(&store, &images, Tags::WithAliases, File::create(&file).expect("writable")).expect("whole");
     for (name, digest) in [("test/one:1.0", images[0].1), ("test/two:latest", images[1].1)] {
         let from = format!("oci-archive:{}:{name}", path(&file));
         let to = scratch.join("copied");
@@ -159,7 +160,7 @@ fn podman_loads_an_image_under_its_name_and_digest() {
     let (name, digest) = two_images(&store).remove(0);
     let file = scratch.join("image.tgz");
     let images = [(name, digest)];
-    export(&store, &images, File::create(&file).expect("writable")).expect("whole");
+    export(&store, &images, Tags::WithAliases, File::create(&file).expect("writable")).expect("whole");
     let (root, run_root) = (scratch.join("root"), scratch.join("run"));
     let podman = |arguments: &[&str]| {
         let common = ["--root", path(&root), "--runroot", path(&run_root), "--storage-driver", "vfs"];
@@ -180,7 +181,7 @@ fn docker_loads_each_image_under_its_name() {
     let store = Store::open(&scratch.join("home")).expect("a new store");
     let file = scratch.join("images.tgz");
     let images = two_images(&store);
-    export(&store, &images, File::create(&file).expect("writable")).expect("whole");
+    export(&store, &images, Tags::WithAliases, File::create(&file).expect("writable")).expect("whole");
     run("sh", &["-c", &format!("{docker} load < {}", path(&file))]);
     let format = "{{.Repository}}:{{.Tag}}";
     let listed = run("sh", &["-c", &format!("{docker} images --format '{format}'")]);

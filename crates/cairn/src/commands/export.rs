@@ -26,7 +26,9 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     let (image, file) = (built.record.image, args.file.display());
     let named = [(format!("{registry}{reference}"), image)];
     let compression = Compression::named_by(&args.file).unwrap_or(Compression::Gzip);
-    if let Some(bytes) = image_file::write(&engine.store, &named, &args.file, compression)? {
+    if let Some(bytes) =
+        image_file::write(&engine.store, &named, layout::Tags::WithAliases, &args.file, compression)?
+    {
         output.note(&format!("{file}: {reference}, {}", size(bytes)));
     }
     if to_pipe {

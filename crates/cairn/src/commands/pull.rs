@@ -47,7 +47,14 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
             Ok(target) if file.is_symlink() && !to_pipe && !file.starts_with("/dev") => target,
             _ => file.clone(),
         };
-        return image_file::write(workspace.store()?, &pulled, &file, Compression::None).map(drop);
+        return image_file::write(
+            workspace.store()?,
+            &pulled,
+            layout::Tags::WithAliases,
+            &file,
+            Compression::None,
+        )
+        .map(drop);
     }
     let next = match has_tree && !args.names[0].contains([':', '@', '.']) {
         true => format!("cairn export --local {} - | docker load", args.names[0]),

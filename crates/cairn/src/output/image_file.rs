@@ -44,12 +44,13 @@ pub fn is_stdout(path: &Path) -> bool {
 pub fn write(
     store: &Store,
     images: &[(String, Digest)],
+    tags: layout::Tags,
     path: &Path,
     compression: Compression,
 ) -> Result<Option<u64>> {
     write_with(path, |out| match compression {
-        Compression::None => layout::export_tar(store, images, out),
-        Compression::Gzip => layout::export(store, images, out),
+        Compression::None => layout::export_tar(store, images, tags, out),
+        Compression::Gzip => layout::export(store, images, tags, out),
     })
 }
 

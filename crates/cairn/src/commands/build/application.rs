@@ -43,6 +43,7 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
 
 fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination) -> Result<()> {
     let mut names: Vec<_> = tags.iter().chain(&to.name).map(|name| (name.clone(), record.image)).collect();
+    let tags = if names.is_empty() { layout::Tags::WithAliases } else { layout::Tags::Exact };
     if names.is_empty() {
         names.push((
             format!("{}{}:{}", layout::LOCAL, record.name, layout::tag(&record.version)),
@@ -55,7 +56,7 @@ fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination)
     match to.format {
         Format::Image => {
             let compression = Compression::named_by(&to.path).unwrap_or(Compression::None);
-            image_file::write(store, &names, &to.path, compression).map(drop)
+            image_file::write(store, &names, tags, &to.path, compression).map(drop)
         }
         Format::Layout => layout::directory(store, &names, &to.path).map_err(doing(&writing)),
         Format::Directory => write_directory(&contents()?, &to.path),
