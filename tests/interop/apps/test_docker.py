@@ -13,6 +13,7 @@ LINES = [
     "HEALTHCHECK CMD wget -q localhost || exit 1",
     'HEALTHCHECK --interval=90s --timeout=500ms --start-period=2h --retries=10 CMD ["a", "b"]\nSHELL ["/bin/sh"]',
     "HEALTHCHECK --retries=3 --start-interval=1.5s CMD a\nHEALTHCHECK NONE",
+    "COPY a /w/\nRUN mkdir /w/modules\nFROM scratch\nCOPY --from=shell /w /w\nCOPY a b /w/",
     "MAINTAINER Ada <ada@example.org>",
     'RUN --network=default echo "$LC_ALL$TZ" >/locale',
     "RUN --mount=type=cache,id=c,target=/x echo 1 >/x/f\nRUN --mount=type=cache,id=c,target=/y cp /y/f /f",

@@ -14,6 +14,7 @@ use crate::error::Cause;
 use crate::owner::Owner;
 use crate::progress::Event;
 use crate::steps::Key;
+use crate::times::{Origins, Undated};
 use crate::users;
 use crate::view::{Node, View};
 
@@ -88,14 +89,21 @@ impl Build<'_> {
 
     /// Which trees of `from` (or the context) have files whose time is not the same for everybody:
     /// it decides what a layer above others holds. All files of an image are as old as 1970.
-    fn undated(&self, at: At<'_>, from: Option<&Chain>) -> Vec<Option<Digest>> {
+    fn undated(&self, at: At<'_>, from: Option<&Chain>) -> Vec<Option<Undated>> {
         let engine = self.package.engine;
+        let undated = |tree: Digest| {
+            let stored = match self.package.source.application {
+                Some(_) => engine.store.get_step(&Origins::key(&tree)).ok().flatten(),
+                None => None,
+            };
+            Undated { tree, origins: stored.and_then(|bytes| Origins::decode(&bytes)).unwrap_or_default() }
+        };
         match from {
-            _ if at.output != Output::Layer => Vec::new(),
-            None => vec![(!engine.options.exact_modes).then(|| Digest::of(b"context"))],
+            _ if !self.keeps_origins(at) => Vec::new(),
+            None => vec![(!engine.options.exact_modes).then(|| undated(Digest::of(b"context")))],
             Some(chain) => {
                 let ids = chain.trees().iter().rev().map(|tree| tree.id);
-                ids.map(|id| Some(id).filter(|id| !engine.store.has_blob(id))).collect()
+                ids.map(|id| Some(id).filter(|id| !engine.store.has_blob(id)).map(undated)).collect()
             }
         }
     }

@@ -456,7 +456,7 @@ impl<'a> Build<'a> {
                 record.tree = layer.digest;
             }
         }
-        if at.output == Output::Layer && !matches!(at.step.op, Op::Run(_)) {
+        if self.keeps_origins(at) {
             engine.store.put_step(&Origins::key(&record.tree), &self.origins.encode())?;
         }
         engine.trees.commit(&root, &record.tree, made.links)?;
@@ -468,6 +468,16 @@ impl<'a> Build<'a> {
         add(files, &record);
         self.done(at, Some(&record), false);
         Ok(())
+    }
+
+    /// Whether a step notes what its files are copies of. Applications often copy a file both directly and through
+    /// another stage, so all their stages do.
+    pub(super) fn keeps_origins(&self, at: At<'_>) -> bool {
+        match (&at.step.op, at.output) {
+            (Op::Run(_), _) | (_, Output::SoleLayer) => false,
+            (_, Output::Layer) => true,
+            (_, Output::Tree) => self.package.source.application.is_some(),
+        }
     }
 
     /// Fails if this is only a look at what the store has.

@@ -33,6 +33,7 @@ use cairn_core::tar::Kind;
 
 use crate::owner::Owner;
 use crate::steps::Key;
+use crate::times::Undated;
 use crate::view::{Inner, Node, View, components, join};
 use upper::{Attributes, Content, EPOCH, Upper, WriteError};
 
@@ -73,9 +74,9 @@ pub struct Copy<'a> {
     pub exclude: &'a [String],
     /// Archives are unpacked.
     pub unpack: bool,
-    /// For each tree of the source, topmost first, the name of those whose files have no time that
+    /// For each tree of the source, topmost first, whether its files have no time that
     /// is the same for everybody. Empty if nobody will ask.
-    pub undated: &'a [Option<Digest>],
+    pub undated: &'a [Option<Undated>],
 }
 
 impl<'a> Copy<'a> {
@@ -279,12 +280,8 @@ impl Walk<'_, '_> {
     /// Copies what is no directory.
     fn leaf(&mut self, node: &Node, target: &[u8]) -> Result<(), Error> {
         self.content(node, target)?;
-        let tree = self.copy.undated.get(node.tree()).copied().flatten();
-        let origin = tree.filter(|_| self.from.mtime(node) == EPOCH).map(|tree| {
-            let mut origin = Key::new("file of a tree");
-            origin.bytes(tree.as_bytes()).bytes(&node.path);
-            origin.finish()
-        });
+        let tree = self.copy.undated.get(node.tree()).and_then(Option::as_ref);
+        let origin = tree.filter(|_| self.from.mtime(node) == EPOCH).map(|tree| tree.origin(&node.path));
         self.to.came_from(target, origin);
         Ok(())
     }

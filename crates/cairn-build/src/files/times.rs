@@ -28,6 +28,25 @@ use crate::view::{Inner, Node, View};
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Origins(BTreeMap<Inner, Digest>);
 
+/// A tree whose files have no time that is the same for everybody.
+#[derive(Clone, Debug)]
+pub struct Undated {
+    pub tree: Digest,
+    /// What its files are copies of, as far as that is known. A copy keeps the time of the original.
+    pub origins: Origins,
+}
+
+impl Undated {
+    /// What names the file at `path`.
+    pub fn origin(&self, path: &[u8]) -> Digest {
+        self.origins.get(path).unwrap_or_else(|| {
+            let mut origin = Key::new("file of a tree");
+            origin.bytes(self.tree.as_bytes()).bytes(path);
+            origin.finish()
+        })
+    }
+}
+
 /// When a file was changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Time {
