@@ -329,6 +329,12 @@ impl StepFailure {
             {
                 advice("add --allow-network, or take dependencies from a lock file: docs/applications.md")
             }
+            Cause::Command { .. } if self.text.contains("setcap ") => vec![
+                Hint::from(
+                    "images have no file capabilities, so remove setcap. Docker lets any user listen on any port",
+                ),
+                Hint::Log(package),
+            ],
             Cause::Command { .. } => {
                 vec![Hint::Log(package.clone()), Hint::Shell(package, self.stage.clone())]
             }

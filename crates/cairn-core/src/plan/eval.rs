@@ -33,8 +33,8 @@ const MAX_VALUE: usize = 1 << 20;
 
 /// Evaluates a recipe up to `target`, a stage by name or number; the last if `None`.
 ///
-/// `args` are what stock engines take as `--build-arg`. `SOURCE_DATE_EPOCH` is always
-/// 0. `base` gives the configuration of an image that is not made here; `None` is an
+/// `args` are what stock engines take as `--build-arg`. `SOURCE_DATE_EPOCH` is always 0 in a package.
+/// `base` gives the configuration of an image that is not made here; `None` is an
 /// error at the line that names it.
 pub fn plan(
     recipe: &Recipe,
@@ -179,7 +179,7 @@ fn globals(expander: &Expander<'_>, args: &BTreeMap<String, String>) -> Result<E
         if arg.name == DEBIAN_MIRROR {
             continue;
         }
-        match (build_arg(args, &arg.name), &arg.default) {
+        match (build_arg(expander.recipe, args, &arg.name), &arg.default) {
             (Some(value), _) => env.set(&arg.name, value),
             (None, Some(word)) => {
                 let value = expander.word(word, &env, Mirror::Forbidden)?;
@@ -191,11 +191,12 @@ fn globals(expander: &Expander<'_>, args: &BTreeMap<String, String>) -> Result<E
     Ok(env)
 }
 
-/// A value given from outside. The epoch is part of the canonical image.
-fn build_arg<'a>(args: &'a BTreeMap<String, String>, name: &str) -> Option<&'a str> {
-    match name {
-        "SOURCE_DATE_EPOCH" => Some("0"),
-        name => args.get(name).map(String::as_str),
+/// A value given from outside. Only an application can choose the epoch that its commands see.
+fn build_arg<'a>(recipe: &Recipe, args: &'a BTreeMap<String, String>, name: &str) -> Option<&'a str> {
+    match (name, args.get(name)) {
+        (_, Some(given)) if recipe.is_application => Some(given),
+        ("SOURCE_DATE_EPOCH", _) => Some("0"),
+        (_, given) => given.map(String::as_str),
     }
 }
 
@@ -386,7 +387,7 @@ impl Planner<'_> {
                 Some(value) => format!("{}={value}", arg.name),
                 None => arg.name.clone(),
             });
-            let given = build_arg(self.args, &arg.name).map(str::to_owned);
+            let given = build_arg(self.recipe, self.args, &arg.name).map(str::to_owned);
             let default = default.or_else(|| self.globals.get(&arg.name).map(str::to_owned));
             if let Some(registry) = Registry::of_argument(&arg.name) {
                 state.registries.retain(|declared| *declared != registry);

@@ -118,6 +118,9 @@ impl Tree {
         };
         let mut settings = vec![format!("application stage {}", recipe.stages.len() - 1)];
         settings.extend(recipe.contexts.iter().map(|(name, image)| format!("context {name} {image}")));
+        if let Some(epoch) = args.get("SOURCE_DATE_EPOCH").filter(|epoch| *epoch != "0") {
+            settings.push(format!("epoch {epoch:?}"));
+        }
         let package = Package {
             name: name.clone(),
             dir,
