@@ -12,6 +12,7 @@
 
 pub mod catalogue;
 pub mod compose;
+pub mod context;
 pub mod images;
 pub mod load;
 pub mod locks;

@@ -7,7 +7,7 @@ use cairn_core::containerfile::{self, Kind, Recipe};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::{ARGUMENT, Platform};
 use cairn_core::tree::application::{self, GROUP, Selection};
-use cairn_core::tree::{Name, Package, StatCache, Tree};
+use cairn_core::tree::{Name, StatCache, Tree};
 
 use crate::locks;
 use crate::settings::Settings;
@@ -21,6 +21,8 @@ pub struct Options {
     pub args: BTreeMap<String, String>,
     /// Names that stand for pinned images.
     pub contexts: BTreeMap<String, String>,
+    /// See [`crate::context::Outputs`].
+    pub outputs: Vec<String>,
 }
 
 /// The application's name. It does not depend on the directory, which differs between clones.
@@ -67,24 +69,8 @@ pub fn tree(
         options.platform.unless_default().map(|platform| (ARGUMENT.to_owned(), platform.to_string())),
     );
     let target = options.target.or_else(|| settings.target.clone());
-    let selection = Selection { name, dir: dir.to_owned(), target, args, locks };
+    let selection = Selection { name, dir: dir.to_owned(), target, args, locks, outputs: options.outputs };
     Tree::of_application(selection, recipe, cache).map_err(|error| unreadable(&error))
-}
-
-/// What in the context would give others, or Docker, another result.
-pub fn warnings(package: &Package) -> Vec<String> {
-    let mut warnings = Vec::new();
-    let Some(application) = &package.application else { return warnings };
-    if package.files.iter().any(|file| Path::new(&file.path).starts_with(".git")) {
-        warnings
-            .push("the build copies .git, which differs between clones: add it to .dockerignore".to_owned());
-    }
-    if !application.unlisted.is_empty() {
-        let names = application.unlisted.join(", ");
-        warnings
-            .push(format!("cairn leaves {names} out of the context; for Docker to do so, use .dockerignore"));
-    }
-    warnings
 }
 
 fn declared_args(recipe: &Recipe) -> BTreeSet<&str> {

@@ -80,6 +80,15 @@ impl Destination {
     }
 }
 
+/// What [`write_directory`] would create. A file that it overwrites may be one of the user's sources.
+pub fn new_paths(contents: &Contents<'_>, dir: &Path) -> Vec<PathBuf> {
+    if !dir.exists() {
+        return vec![dir.to_owned()];
+    }
+    let paths = contents.entries().into_iter().map(|entry| dir.join(OsStr::from_bytes(&entry.path)));
+    paths.filter(|path| path.symlink_metadata().is_err() && path.parent().is_some_and(Path::exists)).collect()
+}
+
 pub fn write_archive(contents: &Contents<'_>, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::new(out);
     for entry in contents.entries() {

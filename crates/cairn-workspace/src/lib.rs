@@ -10,6 +10,7 @@
 //! | [`names`] | the packages that arguments name |
 //! | [`sources`] | the fetcher |
 //! | `build` | an engine, and all that must be fetched for it |
+//! | `context` | what does not belong in an application's context |
 //! | `pins` | cairn.toml, pinned images and lock files |
 //! | `trust` | the gate, the client for publishers, and what this machine remembers |
 
@@ -17,6 +18,8 @@
 
 mod application;
 mod build;
+#[cfg(feature = "whole")]
+mod context;
 pub mod estimate;
 pub mod names;
 #[cfg(feature = "whole")]

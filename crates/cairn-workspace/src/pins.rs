@@ -6,7 +6,7 @@ use cairn_app::catalogue::{Catalogue, CatalogueSearch};
 use cairn_app::output::write_directory;
 use cairn_app::publishers::{Download, Publishers};
 use cairn_app::settings::Settings;
-use cairn_app::{images, load, locks, verdicts};
+use cairn_app::{context, images, load, locks, verdicts};
 use cairn_build::contents::Contents;
 use cairn_build::pinned;
 use cairn_build::seeds::{self, Below};
@@ -50,6 +50,7 @@ impl Workspace {
             _ => Err(Failure::usage(format!("--build-context {given}: expected NAME=IMAGE@sha256:…"))),
         };
         let options = load::Options {
+            outputs: self.outputs().map(|outputs| outputs.hidden()).unwrap_or_default(),
             platform: self.platform(),
             file: application.overrides.file.clone(),
             target: application.overrides.target.clone(),
@@ -68,7 +69,10 @@ impl Workspace {
     pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<()> {
         let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
         let packages = || order.iter().map(|node| &tree.packages[&node.name]);
-        packages().flat_map(load::warnings).for_each(|warning| self.ui.warn(&warning));
+        let secrets = self.secrets()?.digests();
+        packages()
+            .flat_map(|package| context::warnings(package, &secrets))
+            .for_each(|warning| self.ui.warn(&warning));
         let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
         let judged = verdicts::judge(&from, self.settings()?, packages())?;
         let mut permits = BTreeMap::new();
@@ -125,6 +129,7 @@ impl Workspace {
                     .ok_or_else(|| Failure::failed(format!("the file behind {name} has changed")))?;
                 // Files of an earlier lock file must not stay among them.
                 let place = dir.join(format!("{name}-{}", &pin.hex()[..12]));
+                self.note_outputs([place.clone()])?;
                 write_directory(&Contents::read(store, &image).map_err(doing("read the store"))?, &place)?;
                 written.push((name, place));
             }

@@ -52,6 +52,13 @@ impl Workspace {
         unavailable()
     }
 
+    /// This program reads no applications.
+    pub fn note_outputs(&self, _: impl IntoIterator<Item = PathBuf>) -> Result<()> {
+        Ok(())
+    }
+
+    pub fn warn_of_untracked_files(&self) {}
+
     pub fn write_locks(&self, _: &Path) -> Result<Vec<(&str, PathBuf)>> {
         unavailable()
     }

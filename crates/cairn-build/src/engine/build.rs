@@ -88,7 +88,9 @@ impl Package<'_> {
 
     /// The layers as another engine makes them.
     fn build_with(&self, engine: Foreign, plan: &Plan) -> Result<Vec<image::Layer>, Error> {
-        if let Ok(nice @ (..0 | 1..)) = rustix::process::getpriority_process(None) {
+        if let Ok(nice) = rustix::process::getpriority_process(None)
+            && nice != 0
+        {
             self.warn(format!(
                 "{} may show your nice value of {nice} to the build, which can change the digest",
                 engine.name()

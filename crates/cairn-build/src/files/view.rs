@@ -131,6 +131,9 @@ impl Layer {
         if self.is_package && BESIDE.iter().any(|name| name.as_bytes() == path) {
             return Ok(true);
         }
+        if self.directory && !self.is_package && !(meta.is_file() || meta.is_dir() || meta.is_symlink()) {
+            return Ok(true);
+        }
         if self.hidden.is_empty() || path.is_empty() || !self.hidden.fit(&String::from_utf8_lossy(path)) {
             return Ok(false);
         }

@@ -32,6 +32,8 @@ pub struct Selection {
     pub target: Option<String>,
     pub args: BTreeMap<String, String>,
     pub locks: BTreeMap<String, String>,
+    /// What cairn has written into the context. It is left out unless an instruction names it.
+    pub outputs: Vec<String>,
 }
 
 /// What an application has beyond a package.
@@ -40,7 +42,9 @@ pub struct Application {
     /// What the context leaves out.
     pub hidden: Patterns,
     /// cairn's own files that it leaves out although the ignore file does not, and that Docker would copy.
-    pub unlisted: Vec<&'static str>,
+    pub unlisted: Vec<String>,
+    /// Files that not everybody may read, although everybody can read their copies.
+    pub exposed: Vec<String>,
     /// The lock file that each name such as `cargo-lock` stands for.
     pub locks: BTreeMap<String, String>,
 }
@@ -97,20 +101,26 @@ impl Tree {
         mut recipe: Recipe,
         cache: &StatCache,
     ) -> Result<Tree, Error> {
-        let Selection { name, dir, target, args, locks } = selection;
+        let Selection { name, dir, target, args, locks, outputs } = selection;
         let invalid = |error| Error::Recipe(Box::new(error));
         if let Some(target) = &target {
             recipe.stages.truncate(plan::stage_index(&recipe, target).map_err(invalid)? + 1);
         }
         let (plan, mut reach) = outline(&recipe, &args).map_err(invalid)?;
         reach.add(locks.values());
-        let application = Application::read(&dir, Path::new(&recipe.path), &reach, locks)?;
-        let mut files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+        let mut application = Application::read(&dir, Path::new(&recipe.path), &reach, locks, outputs)?;
+        let mut context = load::context(&dir, &application.hidden, Some(&reach), cache)?;
         // COPY follows a link that it names, and that may lead anywhere in the context.
-        if files.iter().any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path)) {
+        if context
+            .files
+            .iter()
+            .any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path))
+        {
             reach = Reach::new(["/"]);
-            files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+            context = load::context(&dir, &application.hidden, Some(&reach), cache)?;
         }
+        let copied = Reach::without_chmod(&plan);
+        application.exposed = context.private.into_iter().filter(|path| copied.includes(path)).collect();
         let path = Path::new(&recipe.path);
         let containerfile = FileEntry {
             path: path.strip_prefix(&dir).unwrap_or(path).display().to_string(),
@@ -125,7 +135,7 @@ impl Tree {
             name: name.clone(),
             dir,
             containerfile,
-            files,
+            files: context.files,
             settings,
             needs: Needs::of(&recipe, &plan),
             recipe: recipe.into(),
@@ -146,6 +156,7 @@ impl Application {
         file: &Path,
         reach: &Reach,
         locks: BTreeMap<String, String>,
+        outputs: Vec<String>,
     ) -> Result<Application, Error> {
         let own = format!("{}.dockerignore", file.file_name().unwrap_or_default().to_string_lossy());
         let (path, text) = match read_text(file.parent().unwrap_or(dir), &own)? {
@@ -154,11 +165,19 @@ impl Application {
         };
         let parse =
             |text: &str| Patterns::ignore_file(text).map_err(|bad| Error::Ignore { path: path.clone(), bad });
-        let (ignored, mut unlisted) = (parse(&text)?, records(dir));
-        let hidden = parse(&format!("{text}\n{}", unlisted.join("\n")))?;
+        let mut unlisted: Vec<String> = records(dir).into_iter().map(str::to_owned).collect();
+        unlisted.extend(outputs.into_iter().filter(|path| !reach.spells_out(path)));
+        let patterns: Vec<String> = unlisted.iter().map(|path| literal_pattern(path)).collect();
+        let (ignored, hidden) = (parse(&text)?, parse(&format!("{text}\n{}", patterns.join("\n")))?);
         unlisted.retain(|name| reach.includes(name) && !ignored.fit(name) && dir.join(name).exists());
-        Ok(Application { hidden, unlisted, locks })
+        Ok(Application { hidden, unlisted, exposed: Vec::new(), locks })
     }
+}
+
+/// The line of an ignore file that matches only this path.
+fn literal_pattern(path: &str) -> String {
+    let escaped = |c: char| if "\\*?[]!#".contains(c) { format!("\\{c}") } else { c.to_string() };
+    path.chars().map(escaped).collect()
 }
 
 /// Plans without the base images, whose variables are not known yet: once as if they set none, and once as if

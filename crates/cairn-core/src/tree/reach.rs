@@ -35,6 +35,22 @@ impl Reach {
         Reach::new(sources)
     }
 
+    /// What `COPY` and `ADD` take without `--chmod`.
+    pub(super) fn without_chmod(plan: &Plan) -> Reach {
+        Reach::new(plan.stages.iter().flat_map(|stage| &stage.steps).flat_map(|step| match &step.op {
+            Op::Copy(copy) if copy.from == CopyFrom::Context && copy.chmod.is_none() => {
+                copy.sources.as_slice()
+            }
+            _ => &[],
+        }))
+    }
+
+    /// Whether a source has `path` in it letter for letter, and not only through a wildcard.
+    pub(super) fn spells_out(&self, path: &str) -> bool {
+        let parts: Vec<String> = path.split('/').map(str::to_owned).collect();
+        self.0.iter().any(|source| source.starts_with(&parts))
+    }
+
     /// Whether `path` is a source, lies in one, or is on the way to one.
     pub fn includes(&self, path: &str) -> bool {
         self.matching(path).next().is_some()

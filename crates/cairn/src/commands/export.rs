@@ -14,6 +14,7 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     if to_pipe {
         output.require_pipe(&format!("export {} - | docker load", args.name))?;
     }
+    workspace.note_outputs([image_file::real_path(&args.file)])?;
     let mut engine = workspace.engine(&args.engine_args.options())?;
     let name = workspace.lookup()?.find(&args.name)?;
     let targets = std::slice::from_ref(&name);

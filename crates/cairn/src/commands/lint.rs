@@ -17,6 +17,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
         return run_unneeded(workspace, &args.packages, output);
     }
     if let Some(chosen) = workspace.application() {
+        workspace.warn_of_untracked_files();
         return run_application(workspace, &chosen.name, output);
     }
     let engine = workspace.engine(&BuildOptions::OFFLINE)?;

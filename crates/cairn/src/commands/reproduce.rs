@@ -43,6 +43,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
         all: args.all,
         quiet: output.quiet || output.json,
     };
+    workspace.warn_of_untracked_files();
     require_engines(&witnesses)?;
     workspace.fetch(&engine, &targets, args.engine_args.offline)?;
     if args.once {

@@ -40,6 +40,11 @@ pub fn is_stdout(path: &Path) -> bool {
     path == Path::new("-") || is_link_to_it
 }
 
+/// The path to the file that receives the bytes, also if the shell has redirected standard output to it.
+pub fn real_path(path: &Path) -> std::path::PathBuf {
+    if is_stdout(path) { "/proc/self/fd/1".into() } else { path.into() }
+}
+
 /// Writes images with their names. Scripts rely on the compression that each command was released with.
 pub fn write(
     store: &Store,

@@ -3,12 +3,11 @@
 use crate::args::Build;
 use crate::output::image_file::{self, Compression, is_stdout};
 use crate::output::{Output, print_json};
-use cairn_app::output::{Destination, Format, write_archive, write_directory};
+use cairn_app::output::{Destination, Format, new_paths, write_archive, write_directory};
 use cairn_build::contents::Contents;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
-use cairn_core::store::Store;
 use cairn_workspace::Workspace;
 
 pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
@@ -21,13 +20,18 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     if to_pipe {
         output.require_pipe("build -o type=docker . | docker load")?;
     }
+    let whole = destinations.iter().filter(|to| to.format != Format::Directory);
+    workspace.note_outputs(whole.map(|to| image_file::real_path(&to.path)))?;
+    if args.update {
+        workspace.warn_of_untracked_files();
+    }
     let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
     engine.targets.extend(targets.iter().cloned());
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
     let built = &engine.build(targets)?[0];
     for to in &destinations {
-        write(&engine.store, &built.record, &args.outputs.tag, to)?;
+        write(workspace, &built.record, &args.outputs.tag, to)?;
     }
     if output.json {
         let is_recorded = engine.digests.lock().is_ok_and(|digests| digests.get(&targets[0]).is_some());
@@ -41,7 +45,8 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     Ok(())
 }
 
-fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination) -> Result<()> {
+fn write(workspace: &Workspace, record: &BuildRecord, tags: &[String], to: &Destination) -> Result<()> {
+    let store = workspace.store()?;
     let mut names: Vec<_> = tags.iter().chain(&to.name).map(|name| (name.clone(), record.image)).collect();
     let tags = if names.is_empty() { layout::Tags::WithAliases } else { layout::Tags::Exact };
     if names.is_empty() {
@@ -59,7 +64,11 @@ fn write(store: &Store, record: &BuildRecord, tags: &[String], to: &Destination)
             image_file::write(store, &names, tags, &to.path, compression).map(drop)
         }
         Format::Layout => layout::directory(store, &names, &to.path).map_err(doing(&writing)),
-        Format::Directory => write_directory(&contents()?, &to.path),
+        Format::Directory => {
+            let contents = contents()?;
+            workspace.note_outputs(new_paths(&contents, &to.path))?;
+            write_directory(&contents, &to.path)
+        }
         Format::Archive => {
             let contents = contents()?;
             image_file::write_with(&to.path, |out| write_archive(&contents, out)).map(drop)

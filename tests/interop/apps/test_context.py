@@ -1,0 +1,65 @@
+"""What lies in an application's directory besides its sources, and other everyday inputs."""
+
+import json
+import os
+
+from application import ApplicationTest
+from world import CAIRN
+
+
+class Context(ApplicationTest):
+    def setUp(self) -> None:
+        super().setUp()
+        self.write("Dockerfile", "FROM scratch\nCOPY . /app\n")
+
+    def test_a_build_never_packs_its_earlier_output(self) -> None:
+        self.write("existing/source", "a")
+        first = self.digest()
+        for output in "image[1].tar", "new/files", "existing", ".":
+            self.assertEqual(self.digest("-o", output), first, output)
+        self.call("sh", "-c", '"$0" build -o type=docker . >piped.tar', CAIRN)
+        self.cairn("export", ".", "exported.tgz")
+        self.assertIn(first, self.cairn("reproduce", "--with=none", "."))
+
+    def test_an_output_that_is_meant_as_an_input_stays(self) -> None:
+        self.write("Dockerfile", "FROM scratch AS vendor\nCOPY Dockerfile /a\nFROM scratch\nCOPY . /\n")
+        self.cairn("build", "--target=vendor", "-o", "vendor", ".")
+        self.cairn("build", "-o", "out", ".")
+        self.write("Dockerfile", "FROM scratch\nCOPY out /\n")
+        self.assertTrue((self.files() / "vendor/a").exists())
+
+    def test_untracked_files_are_named_before_they_are_recorded(self) -> None:
+        self.write(".gitignore", ".env")
+        self.write(".env", "PASSWORD=example")
+        self.write(".dockerignore", ".git")
+        self.call("sh", "-c", "git init -q && git add .")
+        for command in ["build", "--update"], ["reproduce", "--with=none"], ["lint"]:
+            self.assertIn("no clone can repeat it: .env.", self.cairn(*command, "."))
+        self.write(".dockerignore", ".git\n.env")
+        self.assertNotIn("does not track", self.cairn("build", "--update", "."))
+
+    def test_a_key_does_not_silently_become_public(self) -> None:
+        self.write("key", "example").chmod(0o600)
+        said = self.cairn("build", "--secret=id=key", ".")
+        self.assertIn("readable for all in the image: key.", said)
+        self.assertIn("copies key, which holds a secret", said)
+        self.write("Dockerfile", "FROM scratch\nCOPY --chmod=600 key /\n")
+        self.assertNotIn("Warning", self.cairn("build", "."))
+
+    def test_a_development_servers_socket_is_left_out(self) -> None:
+        self.call("python3", "-c", "import socket; socket.socket(socket.AF_UNIX).bind('socket')")
+        self.assertEqual(os.listdir(self.files() / "app"), ["Dockerfile"])
+
+    def test_a_daemon_is_ended_with_a_warning(self) -> None:
+        self.with_shell("RUN sleep 600 &")
+        self.assertIn("left processes running", self.cairn("build", "."))
+
+    def test_each_source_date_epoch_reaches_the_command(self) -> None:
+        self.with_shell("ARG SOURCE_DATE_EPOCH\nRUN echo -n $SOURCE_DATE_EPOCH >/seen")
+        for epoch in "0", "1700000000":
+            self.assertEqual((self.files(f"--build-arg=SOURCE_DATE_EPOCH={epoch}") / "seen").read_text(), epoch)
+
+    def test_a_test_build_does_not_take_the_tag_latest(self) -> None:
+        self.cairn("build", "-t", "localhost/shop:test", "-o", "image.tar", ".")
+        manifest = json.loads(self.call("tar", "xOf", "image.tar", "manifest.json"))
+        self.assertEqual(manifest[0]["RepoTags"], ["localhost/shop:test"])
