@@ -101,7 +101,7 @@ impl Draft<'_> {
             // The full CMake links OpenSSL, so every fix of that would rebuild the package.
             System::CMake if has("core/cmake-minimal") => &["core/cmake-minimal", "core/ninja"],
             System::CMake => &["core/cmake", "core/ninja"],
-            System::Meson => &["core/meson", "core/ninja", "core/python"],
+            System::Meson => &["core/meson", "core/ninja", "core/python-minimal"],
             System::Autoconf => &["core/autoconf", "core/automake", "core/libtool", "core/m4", "core/perl"],
             System::Configure | System::Make | System::Unknown => &[],
         };
