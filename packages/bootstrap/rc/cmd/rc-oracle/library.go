@@ -36,11 +36,31 @@ func (w *workspace) librarySuite(name string) error {
 		return err
 	}
 	tests := library.List(crate)
-	run := func(results *suite.Results, chosen []string) error { return w.runLibraryTests(results, tests, chosen) }
+	run := func(results *suite.Results, chosen []string) error {
+		left, err := w.skipLibraryTests(results, tests, chosen)
+		if err != nil || len(left) == 0 {
+			return err
+		}
+		return w.runLibraryTests(results, tests, left)
+	}
 	return w.runSuite(name, "library", name+" on "+w.libc(), slices.Sorted(maps.Keys(tests)), run)
 }
 
-func (w *workspace) runLibraryTests(results *suite.Results, tests map[string]library.Test, names []string) error {
+// skipLibraryTests records the tests that must not run, and returns the others.
+func (w *workspace) skipLibraryTests(results *suite.Results, tests library.Tests, names []string) ([]string, error) {
+	reasons, err := w.reasons()
+	var left []string
+	for _, name := range names {
+		if result, skipped := tests[name].Skipped(reasons); skipped {
+			err = errors.Join(err, results.Add(name, result))
+		} else {
+			left = append(left, name)
+		}
+	}
+	return left, err
+}
+
+func (w *workspace) runLibraryTests(results *suite.Results, tests library.Tests, names []string) error {
 	scratch, err := os.MkdirTemp("", "rc-library-")
 	if err != nil {
 		return err

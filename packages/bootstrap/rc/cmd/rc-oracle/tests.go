@@ -60,10 +60,9 @@ type runner func(results *suite.Results, chosen []string) error
 
 // runSuite runs the selected tests, reports on those, and records the count of all as one subject of a measure.
 func (w *workspace) runSuite(name, measure, subject string, tests []string, run runner) error {
-	list, readErr := os.ReadFile(filepath.Join(w.module, "oracle", "reasons.txt"))
-	reasons, parseErr := suite.ParseReasons(string(list))
+	reasons, readErr := w.reasons()
 	results, openErr := suite.Open(w.path("results", name+"-"+w.libc()+".tsv"))
-	if err := errors.Join(readErr, parseErr, openErr); err != nil {
+	if err := errors.Join(readErr, openErr); err != nil {
 		return err
 	}
 	w.selection.All = w.selection.All || w.report
@@ -84,6 +83,14 @@ func (w *workspace) runSuite(name, measure, subject string, tests []string, run 
 			unexplained, w.path("results", name+".txt")))
 	}
 	return err
+}
+
+func (w *workspace) reasons() (suite.Reasons, error) {
+	list, err := os.ReadFile(filepath.Join(w.module, "oracle", "reasons.txt"))
+	if err != nil {
+		return nil, err
+	}
+	return suite.ParseReasons(string(list))
 }
 
 func countPassed(results *suite.Results, tests []string) count {

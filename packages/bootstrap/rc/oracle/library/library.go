@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +18,7 @@ import (
 	"rc/driver"
 	"rc/oracle/suite"
 	"rc/syntax"
+	"rc/syntax/printer"
 )
 
 // Suites lists the crates that hold tests. The last one includes the source of alloc's collections, to test their
@@ -65,9 +65,12 @@ type Test struct {
 	number int
 }
 
-// List returns a crate's tests by their paths.
-func List(crate *defs.Crate) map[string]Test {
-	tests := map[string]Test{}
+// Tests holds tests by their paths.
+type Tests map[string]Test
+
+// List returns a crate's tests.
+func List(crate *defs.Crate) Tests {
+	tests := Tests{}
 	for _, def := range crate.Defs {
 		if def.Kind == defs.Fn && def.Attrs.Has("test") {
 			tests[def.String()] = Test{def, len(tests)}
@@ -76,46 +79,25 @@ func List(crate *defs.Crate) map[string]Test {
 	return tests
 }
 
-// omissions lists the tests that lack an #[ignore], although they need something that we cut.
-var omissions = []struct {
-	names  *regexp.Regexp
-	reason string
-}{
-	{
-		regexp.MustCompile(`^alloctests::sort::.*::(panic_observable_is_less|(panic|violate_ord)_retain_orig_set)_`),
-		"it catches a panic",
-	},
-	{
-		regexp.MustCompile(`^coretests::slice::split_off_.*_max_range_`),
-		"it compares usize::MAX empty elements, which only an optimizer can finish",
-	},
-}
-
-// withoutRunning returns the result of a test that is not compiled, and otherwise the status NotRun.
-func (t Test) withoutRunning() suite.Result {
+// Skipped returns the result of a test that must not run: one with #[ignore], or one that the reasons list as skipped.
+func (t Test) Skipped(reasons suite.Reasons) (result suite.Result, skipped bool) {
 	if reason, ignored := t.def.Attrs.Value("ignore"); ignored {
-		return suite.Result{Status: suite.Omitted, Message: "#[ignore] " + reason}
+		return suite.Result{Status: suite.Omitted, Message: "#[ignore] " + reason}, true
 	}
-	for _, omission := range omissions {
-		if omission.names.MatchString(t.def.String()) {
-			return suite.Result{Status: suite.Omitted, Message: omission.reason}
-		}
-	}
-	if t.def.Item().Kind.(*syntax.FnItem).Result != nil {
-		return suite.Result{Status: suite.NotCompiled, Message: "a test that returns a value is not supported"}
-	}
-	return suite.Result{}
+	result = suite.Result{Status: suite.Omitted, Message: "skipped"}
+	return result, reasons.Find(t.def.String(), result) != ""
 }
 
 // Build compiles some tests of one crate into a program. A session can do that once for each crate.
 func Build(session *driver.Session, tools *driver.Tools, tests []Test, program string) error {
 	var arms strings.Builder
 	for _, test := range tests {
-		if test.withoutRunning().Status == suite.NotRun {
-			name := fmt.Sprint("test_", test.number)
-			test.def.Attrs = append(slices.Clip(test.def.Attrs), exportName(name))
-			fmt.Fprintf(&arms, "%d => unsafe { extern \"Rust\" { fn %s(); } %[2]s() }\n", test.number, name)
+		name, result := fmt.Sprint("test_", test.number), "()"
+		if written := test.def.Item().Kind.(*syntax.FnItem).Result; written != nil {
+			result = printer.Print(written)
 		}
+		test.def.Attrs = append(slices.Clip(test.def.Attrs), exportName(name))
+		fmt.Fprintf(&arms, armTemplate, test.number, name, result)
 	}
 	id := tests[0].def.Crate.ID
 	main, err := session.Loader.LoadProgram(&crates.Spec{
@@ -131,7 +113,9 @@ func Build(session *driver.Session, tools *driver.Tools, tests []Test, program s
 	return tools.Build(generated, program)
 }
 
-const mainTemplate = `fn main() {
+const armTemplate = `%d => unsafe { extern "Rust" { fn %s() -> %s; } std::process::Termination::report(%[2]s()) }`
+
+const mainTemplate = `fn main() -> std::process::ExitCode {
 	match std::env::args().nth(1).unwrap().parse::<u32>().unwrap() { %s _ => std::process::exit(2) }
 }`
 
@@ -145,9 +129,6 @@ func exportName(name string) *syntax.Attr {
 
 // Run runs the test in the program that Build made.
 func (t Test) Run(program string) suite.Result {
-	if result := t.withoutRunning(); result.Status != suite.NotRun {
-		return result
-	}
 	_, stderr, err := suite.Execute(program, strconv.Itoa(t.number))
 	expected, shouldPanic := t.def.Attrs.Value("should_panic")
 	for _, entry := range t.def.Attrs.List("should_panic") {

@@ -17,7 +17,6 @@ func TestOnlyTheExpectedEndingCountsAsPassed(t *testing.T) {
 	}{
 		{"", "exit 0", suite.Passed},
 		{"", panics + "kill -ABRT $$", suite.Wrong},
-		{"#[ignore]", "exit 0", suite.Omitted},
 		{"#[should_panic]", "exit 0", suite.Wrong},
 		{"#[should_panic]", "kill -ABRT $$", suite.Wrong},
 		{"#[should_panic]", panics + "kill -SEGV $$", suite.Wrong},
@@ -32,6 +31,19 @@ func TestOnlyTheExpectedEndingCountsAsPassed(t *testing.T) {
 		_, crate := minicore.Load(t, c.attribute+" fn tested() {}")
 		if got := (Test{def: minicore.Find(crate, "tested")}).Run(program); got.Status != c.want {
 			t.Errorf("%s with `%s`: %v", c.attribute, c.script, got)
+		}
+	}
+}
+
+func TestOnlyIgnoredAndListedTestsAreSkipped(t *testing.T) {
+	_, crate := minicore.Load(t, "#[ignore] fn ignored() {} fn listed() {} fn failing() {} fn other() {}")
+	reasons, err := suite.ParseReasons("why\n    ::listed .*: skipped\n    ::failing runs wrongly\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]bool{"ignored": true, "listed": true, "failing": false, "other": false} {
+		if _, skipped := (Test{def: minicore.Find(crate, name)}).Skipped(reasons); skipped != want {
+			t.Errorf("%s: skipped is %v", name, skipped)
 		}
 	}
 }

@@ -37,8 +37,8 @@ func ParseReasons(list string) (reasons Reasons, _ error) {
 	return reasons, nil
 }
 
-// find returns the first reason that fits a result, or "".
-func (reasons Reasons) find(name string, result Result) string {
+// Find returns the first reason that fits a result, or "".
+func (reasons Reasons) Find(name string, result Result) string {
 	for _, reason := range reasons {
 		if reason.pattern.MatchString(fmt.Sprintf("%s %s: %s", name, result.Status, result.Message)) {
 			return reason.text
@@ -55,7 +55,7 @@ func (r *Results) Failures(names []string, reasons Reasons) (failures tally.Tall
 		if result.Status == Passed || result.Status == NotRun {
 			continue
 		}
-		cause := reasons.find(name, result)
+		cause := reasons.Find(name, result)
 		if cause == "" {
 			ending, _, _ := strings.Cut(result.Message, ";")
 			cause = "unexplained: " + tally.Cause(ending)
