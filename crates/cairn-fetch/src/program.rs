@@ -27,12 +27,10 @@ pub fn run(command: &mut Command) -> Result<Vec<u8>, Error> {
 }
 
 /// The same for a command such as diff, which exits with 1 if it finds differences. `None` if there are none.
-pub fn differences(command: &mut Command) -> Result<Option<String>, Error> {
+pub fn differences(command: &mut Command) -> Result<Option<Vec<u8>>, Error> {
     match run(command) {
         Ok(_) => Ok(None),
-        Err(Error::Exit { code: Some(1), stdout, .. }) => {
-            Ok(Some(String::from_utf8_lossy(&stdout).into_owned()))
-        }
+        Err(Error::Exit { code: Some(1), stdout, .. }) => Ok(Some(stdout)),
         Err(error) => Err(error),
     }
 }

@@ -5,7 +5,7 @@
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
-use cairn_core::tar::{Accept, Kind, ReadError, Reader};
+use cairn_core::tar::{Accept, Entry, Kind, ReadError, Reader};
 use cairn_packed::Packing;
 
 /// How much of a file decides what it is.
@@ -56,7 +56,7 @@ pub enum Error {
 /// What is done with a file: its path and its content.
 pub type OnFile<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> io::Result<()>;
 /// What is done with an entry of any kind.
-pub type OnEntry<'a> = &'a mut dyn FnMut(&str, &Kind, &mut dyn Read) -> io::Result<()>;
+pub type OnEntry<'a> = &'a mut dyn FnMut(&Entry, &mut dyn Read) -> io::Result<()>;
 
 /// Calls `file(path, content)` for every regular file, in the archive's order.
 ///
@@ -64,13 +64,13 @@ pub type OnEntry<'a> = &'a mut dyn FnMut(&str, &Kind, &mut dyn Read) -> io::Resu
 ///
 /// What is damaged, too large, or no archive. What was seen before was there.
 pub fn walk(source: impl Read, limits: Limits, file: OnFile<'_>) -> Result<(), Error> {
-    entries(source, limits, &mut |path, kind, content| match kind {
-        Kind::File { .. } => file(path, content),
+    entries(source, limits, &mut |entry, content| match entry.kind {
+        Kind::File { .. } => file(&String::from_utf8_lossy(&entry.path), content),
         _ => Ok(()),
     })
 }
 
-/// Calls `entry(path, kind, content)` for everything in an archive.
+/// Calls `entry` for everything in an archive.
 ///
 /// # Errors
 ///
@@ -105,8 +105,7 @@ fn unpacked_entries(
         return deb_members(whole, limits, entry);
     }
     if !is_tar {
-        let one = Kind::File { size: 0 };
-        return if packed { Ok(entry("", &one, &mut whole)?) } else { Err(Error::Unknown) };
+        return if packed { Ok(entry(&plain_file("", 0), &mut whole)?) } else { Err(Error::Unknown) };
     }
     let mut reader = Reader::new(BufReader::with_capacity(64 << 10, whole), Accept::Archive);
     let mut files = 0;
@@ -115,9 +114,14 @@ fn unpacked_entries(
         if files > limits.files {
             return Err(Error::TooLarge { limits });
         }
-        entry(&String::from_utf8_lossy(&next.path), &next.kind, &mut reader)?;
+        entry(&next, &mut reader)?;
     }
     Ok(())
+}
+
+/// The entry for a file that has no tar header.
+pub(crate) fn plain_file(path: &str, size: u64) -> Entry {
+    Entry { path: path.into(), kind: Kind::File { size }, mode: 0o644, uid: 0, gid: 0 }
 }
 
 /// After 8 bytes of magic, each member has 60 bytes of header and is padded to an even length.
@@ -134,7 +138,7 @@ fn deb_members(source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Result<
         let name = String::from_utf8_lossy(&header[..16]);
         let size: u64 = String::from_utf8_lossy(&header[48..58]).trim_end().parse().map_err(|_| damaged())?;
         let mut padded = source.by_ref().take(size + size % 2);
-        entry(name.trim_end_matches([' ', '/']), &Kind::File { size }, &mut padded.by_ref().take(size))?;
+        entry(&plain_file(name.trim_end_matches([' ', '/']), size), &mut padded.by_ref().take(size))?;
         io::copy(&mut padded, &mut io::sink())?;
         if padded.limit() > 0 {
             return Err(damaged().into());

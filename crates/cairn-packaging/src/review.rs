@@ -1,52 +1,67 @@
-//! All that somebody reads before `cairn sign --review`.
+//! Shows how a definition differs from an earlier one. Every differing byte is shown, or named as not shown.
 //!
 //! ```text
-//! the definition            as it is now
-//! the definition's changes  since the newest commit that had another one recorded
-//! the sources' changes      both archives by hash, file by file
-//! binary files              in what came new: nobody can read them
+//! files      the two definitions, line by line; their hashes decide what has changed
+//! sources    each new source beside the earlier one that is most like it
+//! compare    two archives, or two files
+//! history    earlier texts from git, found by their hashes
 //! ```
 //!
-//! What strangers wrote is shown so that it cannot act on the terminal or hide from the
-//! reader: see [`visible`].
+//! `cairn-sign` chooses the earlier definition. Text is escaped, so that it cannot act on the terminal or hide from
+//! the reader: see [`visible`].
 
 mod archive;
+mod compare;
 pub mod files;
 pub mod history;
+mod listing;
 pub mod sources;
 
+use cairn_build::Sources;
 use cairn_core::failure::{Result, doing};
-use cairn_core::text::{is_text, visible};
+use cairn_core::store::Store;
+use cairn_core::text::{is_text, visible, visible_line};
 use cairn_core::tree::{FileKind, Package};
-use cairn_fetch::program;
+use std::cell::Cell;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
-/// Where a review is written to. Control characters are escaped on the way.
-#[derive(Clone, Copy)]
-pub struct ReviewWriter<'a>(pub &'a dyn Fn(&str));
+/// Where a review is read from, and where it is written to.
+pub struct Review<'a> {
+    /// The top of the tree or application.
+    pub root: &'a Path,
+    pub store: &'a Store,
+    pub fetch: &'a dyn Sources,
+    /// Whether a source that is too large to show is still searched for binary files, which can take minutes.
+    pub searches_large_sources: bool,
+    pub write: &'a dyn Fn(&str),
+    /// How many things have been named as not shown.
+    pub omissions: Cell<usize>,
+}
 
-impl ReviewWriter<'_> {
-    pub fn heading(self, text: &str) {
-        self.text(&format!("\n==== {text}\n"));
+impl Review<'_> {
+    pub fn heading(&self, text: &str) {
+        (self.write)(&format!("\n==== {}\n", visible_line(text)));
     }
 
-    pub fn text(self, text: &str) {
-        self.0(&visible(text));
+    pub fn text(&self, text: impl AsRef<[u8]>) {
+        (self.write)(&visible(text));
     }
 
-    /// A unified diff of two files, which are shown as versions of `path`.
-    fn diff(self, path: &str, [old, new]: [&Path; 2]) -> Result<()> {
-        let mut diff = Command::new("diff");
-        diff.args(["-au", "--label", &format!("a/{path}"), "--label", &format!("b/{path}")]);
-        self.text(&program::differences(diff.args([old, new]))?.unwrap_or_default());
-        Ok(())
+    /// One line, even if a file's name in it contains a line feed.
+    pub fn line(&self, text: &str) {
+        (self.write)(&format!("{}\n", visible_line(text)));
+    }
+
+    /// Names something that differs and that the reader does not get to see.
+    pub fn omit(&self, what: &str) {
+        self.omissions.set(self.omissions.get() + 1);
+        self.line(&format!("not shown: {what}"));
     }
 }
 
 /// The Containerfile, and the names of what lies beside it.
-pub fn definition(out: ReviewWriter<'_>, package: &Package) -> Result<()> {
+pub fn definition(out: &Review<'_>, package: &Package) -> Result<()> {
     out.heading(&format!("definition of {}", package.name));
     out.text(&package.recipe.text);
     for file in &package.files {
@@ -60,7 +75,10 @@ pub fn definition(out: ReviewWriter<'_>, package: &Package) -> Result<()> {
             FileKind::Link { target } => format!("link to {target}"),
             FileKind::EmptyDir => "empty directory".to_owned(),
         };
-        out.text(&format!("# {}: {kind}\n", file.path));
+        out.line(&format!("# {}: {kind}", file.path));
     }
     Ok(())
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,17 +1,119 @@
-//! What a person has yet to read, what they read last, and what `cairn review` has shown them.
+//! Nobody signs unseen: what a signer must be shown before a proposal, a review or a snapshot.
+//!
+//! That is the difference from the last release that this machine verified. Only signed snapshots and hashes choose
+//! it. `cairn review` shows a [`Change`], `cairn status` asks for that, and `cairn sign` shows whatever is left.
 
-use cairn_core::atomic::write_whole;
+mod releases;
+mod shown;
+
+pub use releases::{Comparison, Release};
+pub use shown::Shown;
+
+use crate::snapshot::Content;
 use cairn_core::failure::Result;
-use cairn_core::store::Store;
+use cairn_core::platform::Platform;
 use cairn_trust::gate::Gate;
-use cairn_trust::inputs;
-use cairn_trust::statement::Statement;
+use cairn_trust::judge::Judge;
+use cairn_trust::statement::Entry;
 use cairn_trust::subject::Subject;
-use std::collections::BTreeSet;
-use std::path::PathBuf;
+use cairn_trust::{history, judge};
 
-/// Stands for the person if what was shown did not depend on anybody's earlier review.
-const ANYBODY: &str = "*";
+/// One thing that a signature would stand behind.
+pub enum Change<'a> {
+    Definition(&'a Subject, Comparison),
+    /// A snapshot lists a package differently, although there is no new definition to read.
+    Listing {
+        name: String,
+        platform: Platform,
+        what: String,
+    },
+}
+
+impl<'a> Change<'a> {
+    /// What a proposal or review of the subject stands behind.
+    pub fn of(gate: &Gate, subject: &'a Subject) -> Change<'a> {
+        Change::Definition(
+            subject,
+            gate.judge().map(|judge| Comparison::of(judge, subject)).unwrap_or_default(),
+        )
+    }
+
+    pub fn name(&self) -> &str {
+        match self {
+            Change::Definition(subject, _) => subject.name.as_str(),
+            Change::Listing { name, .. } => name,
+        }
+    }
+
+    pub fn platform(&self) -> Platform {
+        match self {
+            Change::Definition(subject, _) => subject.platform,
+            Change::Listing { platform, .. } => *platform,
+        }
+    }
+
+    /// The package, and its platform unless that is amd64.
+    pub fn title(&self) -> String {
+        match self.platform().unless_default() {
+            Some(platform) => format!("{} for {platform}", self.name()),
+            None => self.name().to_owned(),
+        }
+    }
+}
+
+/// The changes behind proposals or reviews of `subjects`, and behind a snapshot of the platforms in `snapshot`.
+pub fn changes<'a>(
+    gate: &'a Gate,
+    subjects: &[&'a Subject],
+    snapshot: &[Platform],
+) -> Result<Vec<Change<'a>>> {
+    let mut changes: Vec<Change<'a>> = subjects.iter().map(|subject| Change::of(gate, subject)).collect();
+    if snapshot.is_empty() {
+        return Ok(changes);
+    }
+    let judge = gate.judge()?;
+    let next = Content::of(gate, &judge.named)?.entries;
+    for gate in gate.platforms().filter(|gate| snapshot.contains(&gate.platform())) {
+        let is_included = |change: &Change<'_>| match change {
+            Change::Definition(new, _) => subjects.iter().any(|subject| subject.definition == new.definition),
+            Change::Listing { .. } => false,
+        };
+        changes.extend(of_snapshot(gate, judge, &next).into_iter().filter(|change| !is_included(change)));
+    }
+    Ok(changes)
+}
+
+/// How one platform differs from the last snapshot. `next` are the entries that would be signed now. A new definition
+/// counts even if they lack it, because a vote in the same command can bring it in.
+fn of_snapshot<'a>(gate: &'a Gate, judge: &Judge, next: &[Entry]) -> Vec<Change<'a>> {
+    let (platform, last) = (gate.platform(), judge.last_complete());
+    let listing = |name: &str, what: String| Change::Listing { name: name.to_owned(), platform, what };
+    let mut changes = Vec::new();
+    for subject in gate.subjects() {
+        let Some(image) = subject.image else { continue };
+        let entry = judge::entry(&subject.question(image, judge.now));
+        if last.and_then(|last| history::listed(last, &subject.name, platform.as_str())) == Some(&entry) {
+            continue;
+        }
+        let comparison = Comparison::of(judge, subject);
+        if !comparison.is_released {
+            changes.push(Change::Definition(subject, comparison));
+        } else if next.contains(&entry) {
+            let what =
+                format!("its definition is unchanged, and it is now listed as {image} {}", entry.version);
+            changes.push(listing(&entry.name, what));
+        }
+    }
+    for entry in
+        last.iter().flat_map(|last| &last.entries).filter(|entry| entry.platform == platform.as_str())
+    {
+        if entry.name.parse().ok().and_then(|name| gate.subject(&name)?.image).is_none() {
+            changes
+                .push(listing(&entry.name, "REMOVED, so users will refuse every version of it".to_owned()));
+        }
+    }
+    changes
+}
 
 /// The recorded definitions that the person has neither proposed nor reviewed, in build order.
 pub fn unsigned_by<'a>(gate: &'a Gate, person: Option<&str>) -> Vec<&'a Subject> {
@@ -22,65 +124,46 @@ pub fn unsigned_by<'a>(gate: &'a Gate, person: Option<&str>) -> Vec<&'a Subject>
     gate.subjects().iter().filter(|subject| subject.image.is_some()).filter(is_open).collect()
 }
 
+/// What `cairn sign --propose --review` is about when no package is named.
+#[derive(Default)]
+pub struct Opinions<'a> {
+    /// All that lack a proposal.
+    pub proposals: Vec<&'a Subject>,
+    /// The others that `cairn review` has shown.
+    pub reviews: Vec<&'a Subject>,
+    /// The others that it has not shown.
+    pub unread: Vec<&'a Subject>,
+}
+
+impl<'a> Opinions<'a> {
+    pub fn choose(gate: &'a Gate, person: &str, shown: &Shown, propose: bool, review: bool) -> Opinions<'a> {
+        let mut chosen = Opinions::default();
+        if !propose && !review {
+            return chosen;
+        }
+        for subject in unsigned_by(gate, Some(person)) {
+            if propose && lacks_proposal(gate, subject) {
+                chosen.proposals.push(subject);
+            } else if review && shown.has_definition(person, subject) {
+                chosen.reviews.push(subject);
+            } else if review {
+                chosen.unread.push(subject);
+            }
+        }
+        chosen
+    }
+}
+
+/// Whether the policy needs another proposal of it.
+pub fn lacks_proposal(gate: &Gate, subject: &Subject) -> bool {
+    let have = gate.verdict(&subject.name).tally.maintainers.len();
+    gate.judge()
+        .map_or(true, |judge| have < judge.trust.policy.group(subject.name.group()).maintainers as usize)
+}
+
 /// Whether the policy needs another review of it.
-pub fn is_due(gate: &Gate, subject: &Subject) -> bool {
+pub fn lacks_review(gate: &Gate, subject: &Subject) -> bool {
     let have = gate.verdict(&subject.name).tally.reviewers.len();
     gate.judge()
         .map_or(true, |judge| have < judge.trust.policy.group(subject.name.group()).reviewers as usize)
-}
-
-/// The text of the last other definition of the package that the person reviewed or proposed.
-pub fn last_read(gate: &Gate, person: &str, subject: &Subject) -> Option<String> {
-    let trust = &gate.judge().ok()?.trust;
-    let mut read = Vec::new();
-    for definition in
-        trust.signed_definitions(&subject.name).ok()?.into_iter().filter(|other| *other != subject.definition)
-    {
-        for signed in &trust.signatures(&subject.name, &definition).ok()?.signed {
-            let (owner, key) = trust.people.owner(&signed.fingerprint)?;
-            if let Statement::Review(said) | Statement::Maintainer(said) = &signed.statement
-                && (said.definition, said.name.as_str()) == (definition, subject.name.as_str())
-                && owner.id == person
-                && key.covers(&signed.digest)
-            {
-                read.push((said.timestamp, definition));
-            }
-        }
-    }
-    read.sort_unstable();
-    read.iter().rev().find_map(|(_, definition)| inputs::text(&trust.evidence, definition))
-}
-
-/// `reviewed.txt` in the store: lines of `NAME PERSON DEFINITION`. It is outside the tree, so no commit can add to it.
-pub struct Shown {
-    file: PathBuf,
-    lines: BTreeSet<String>,
-}
-
-impl Shown {
-    /// If the file cannot be read, nothing has been shown.
-    pub fn read(store: &Store) -> Shown {
-        let file = store.home().join("reviewed.txt");
-        let lines = std::fs::read_to_string(&file).unwrap_or_default().lines().map(str::to_owned).collect();
-        Shown { file, lines }
-    }
-
-    pub fn covers(&self, person: &str, subject: &Subject) -> bool {
-        [person, ANYBODY]
-            .iter()
-            .any(|person| self.lines.contains(&format!("{} {person} {}", subject.name, subject.definition)))
-    }
-
-    pub fn add(&mut self, person: Option<&str>, subject: &Subject) {
-        let start = format!("{} {} ", subject.name, person.unwrap_or(ANYBODY));
-        self.lines.retain(|line| !line.starts_with(&start));
-        self.lines.insert(format!("{start}{}", subject.definition));
-    }
-
-    pub fn save(&self) -> Result<()> {
-        write_whole(
-            &self.file,
-            self.lines.iter().flat_map(|line| [line, "\n"]).collect::<String>().as_bytes(),
-        )
-    }
 }

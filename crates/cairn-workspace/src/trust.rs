@@ -3,10 +3,12 @@
 mod from_layout;
 mod impact;
 mod receive;
+mod review;
 mod site;
 mod verifier;
 
 pub use impact::Impact;
+pub use review::inputs_line;
 pub use site::SiteOptions;
 pub use verifier::Verifier;
 

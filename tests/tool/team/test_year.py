@@ -24,7 +24,7 @@ class Year(unittest.TestCase):
         self.assertTrue(team.skopeo_takes())
         team.work()
         for who in team.people:
-            self.assertLessEqual(len(team.typed[who]), 3, team.typed)
+            self.assertLessEqual(len([line for line in team.typed[who] if "publish" not in line]), 3, team.typed)
             self.assertLessEqual(team.touches(who), 4 + 1, who)
         self.assertNotEqual(team.image(), old)
         self.assertEqual(team.verdict(f"{PALLET}@{old}"), "replaced")

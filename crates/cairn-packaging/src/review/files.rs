@@ -1,116 +1,71 @@
-//! A package's files beside those of a definition that the reviewer has signed. That definition's hashes decide
-//! what has changed; git only supplies the old texts.
+//! Two definitions of a package side by side. Their hashes decide what has changed; git only supplies the old texts.
 
-use super::ReviewWriter;
 use super::history::{earlier, sources_of};
+use super::listing::{Listed, Listing};
+use super::{Review, compare, sources};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::plan::Source;
-use cairn_core::store::Store;
-use cairn_core::text::is_text;
-use cairn_core::tree::{FileKind, Package, RECIPE};
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
+use cairn_core::tree::Package;
+use std::os::unix::ffi::OsStringExt;
+use std::{fs, io};
 
-/// Shows each file that differs from `old`, the text of an earlier definition digest: as a diff if git has the
-/// old version, otherwise whole. With an empty `old` that is every file. Gives the sources of `old`.
-pub fn show(
-    out: ReviewWriter<'_>,
-    store: &Store,
-    root: &Path,
-    package: &Package,
-    old: &str,
-) -> Result<BTreeMap<Digest, Source>> {
-    let mut before: BTreeMap<&str, (&str, Option<Digest>)> = old.lines().filter_map(entry).collect();
-    let mut sources = package.needs.sources.clone();
-    sources.retain(|hash, _| old.lines().any(|line| line == format!("source {hash}")));
-    let others = package.files.iter().filter(|file| file.path != package.containerfile.path);
-    if let Some(recipe) = before.remove(RECIPE) {
-        before.entry(&package.containerfile.path).or_insert(recipe);
+/// Shows all that differs between the texts of two definition digests. `new` is that of the package as it is on the
+/// disk. With an empty `old`, everything is new.
+pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result<()> {
+    let [old, new] = [old, new].map(|text| Listing::parse(text, &package.containerfile.path));
+    old.settings.difference(&new.settings).for_each(|line| out.line(&format!("-{line}")));
+    new.settings.difference(&old.settings).for_each(|line| out.line(&format!("+{line}")));
+    for (path, was, is) in new.differences(&old) {
+        show_entry(out, &package.path_of(path), was, is)?;
     }
-    for setting in &package.settings {
-        out.text(&format!("setting: {setting}\n"));
+    let recipe = package.path_of(&package.containerfile.path);
+    if !new.sources.iter().eq(package.needs.sources.keys()) {
+        return Err(changed_meanwhile(&recipe));
     }
-    for line in old
-        .lines()
-        .filter(|line| line.starts_with("publisher ") && !package.settings.iter().any(|now| now == line))
-    {
-        out.text(&format!("removed setting: {line}\n"));
+    let Some(old_recipe) = old.recipe else { return sources::show(out, None, &package.needs.sources) };
+    if old.sources == new.sources {
+        return Ok(());
     }
-    for (name, value) in package.args.iter() {
-        out.text(&format!("build argument: {name}={value}\n"));
-    }
-    for file in std::iter::once(&package.containerfile).chain(others) {
-        let (path, was) = (package.path_of(&file.path), before.remove(file.path.as_str()));
-        match &file.kind {
-            FileKind::EmptyDir if was != Some(("dir", None)) => {
-                out.text(&format!("empty directory {path}\n"))
-            }
-            FileKind::Link { target } if was != Some(("link", Some(Digest::of(target.as_bytes())))) => {
-                out.text(&format!("link {path} to {target}\n"))
-            }
-            FileKind::File { digest, executable } => {
-                let was = was.filter(|(kind, _)| *kind != "link");
-                if *executable != was.is_some_and(|(kind, _)| kind == "755") {
-                    out.text(&format!(
-                        "{path} is {} executable\n",
-                        if *executable { "now" } else { "no longer" }
-                    ));
-                }
-                let hash = was.and_then(|(_, hash)| hash);
-                if hash != Some(*digest) {
-                    let old = hash.and_then(|hash| earlier(root, &path, hash));
-                    if let Some(old) =
-                        old.as_ref().filter(|_| file.path == RECIPE && package.application.is_none())
-                    {
-                        sources = sources_of(&path, &String::from_utf8_lossy(old))?;
-                    }
-                    compare(out, store, &path, old.as_deref(), &read(root, &path, *digest)?)?;
-                }
-            }
-            _ => {}
-        }
-    }
-    before.keys().for_each(|path| out.text(&format!("removed {}\n", package.path_of(path))));
-    Ok(sources)
+    let mut addresses = sources_of(package, &earlier(out.root, &recipe, old_recipe).unwrap_or_default());
+    let before = old.sources.iter().map(|hash| (*hash, addresses.remove(hash))).collect();
+    sources::show(out, Some(&before), &package.needs.sources)
 }
 
-/// The path, the kind or mode, and the hash in a line of a definition's text.
-fn entry(line: &str) -> Option<(&str, (&str, Option<Digest>))> {
-    match line.strip_prefix("file ").unwrap_or(line).split_once(' ')? {
-        ("dir", path) => Some((path, ("dir", None))),
-        (kind @ ("recipe" | "link" | "644" | "755"), rest) => {
-            rest.split_once(' ').map(|(hash, path)| (path, (kind, hash.parse().ok())))
+fn show_entry(out: &Review<'_>, path: &str, was: Option<Listed>, is: Option<Listed>) -> Result<()> {
+    match is {
+        None => out.line(&format!("removed {path}")),
+        Some(Listed::EmptyDir) => out.line(&format!("empty directory {path}")),
+        Some(Listed::Link { target }) => {
+            let read = fs::read_link(out.root.join(path)).map(|target| target.into_os_string().into_vec());
+            out.line(&format!("link {path} to {}", String::from_utf8_lossy(&checked(path, read, target)?)));
         }
-        _ => None,
+        Some(Listed::File { content, executable }) => {
+            let (old_content, was_executable) = match was {
+                Some(Listed::File { content, executable }) => (Some(content), executable),
+                _ => (None, false),
+            };
+            if executable != was_executable {
+                out.line(&format!("{path} is {} executable", if executable { "now" } else { "no longer" }));
+            }
+            if old_content != Some(content) {
+                let old = old_content.and_then(|hash| earlier(out.root, path, hash));
+                if let (Some(hash), None) = (old_content, &old) {
+                    out.omit(&format!("what was removed from {path}, because no commit has {hash}"));
+                }
+                let new = checked(path, fs::read(out.root.join(path)), content)?;
+                compare::files(out, path, old.as_deref(), &new, 0)?;
+            }
+        }
     }
+    Ok(())
 }
 
 /// What is shown must be what will be signed.
-fn read(root: &Path, path: &str, hash: Digest) -> Result<Vec<u8>> {
-    let bytes = fs::read(root.join(path)).map_err(doing(format!("read {path}")))?;
-    match Digest::of(&bytes) == hash {
-        true => Ok(bytes),
-        false => Err(Failure::failed(format!("{path} changed during the review"))),
-    }
+fn checked(path: &str, read: io::Result<Vec<u8>>, hash: Digest) -> Result<Vec<u8>> {
+    let bytes = read.map_err(doing(format!("read {path}")))?;
+    if Digest::of(&bytes) == hash { Ok(bytes) } else { Err(changed_meanwhile(path)) }
 }
 
-fn compare(out: ReviewWriter<'_>, store: &Store, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<()> {
-    if !is_text(new) {
-        out.text(&format!("BINARY {path}, {} bytes, {}\n", new.len(), Digest::of(new)));
-        // One control character must not hide a script. It is shown escaped.
-        if new.contains(&0) && !path.ends_with(RECIPE) {
-            return Ok(());
-        }
-    }
-    let Some(old) = old.filter(|old| is_text(old)) else {
-        let lines: String = String::from_utf8_lossy(new).lines().flat_map(|line| ["+", line, "\n"]).collect();
-        out.text(&format!("+++ b/{path} (whole)\n{lines}"));
-        return Ok(());
-    };
-    let directory = store.tmp_dir().map_err(doing("make a directory"))?;
-    let [a, b] = ["a", "b"].map(|side| directory.path().join(side));
-    fs::write(&a, old).and_then(|()| fs::write(&b, new)).map_err(doing("write to the store"))?;
-    out.diff(path, [&a, &b])
+fn changed_meanwhile(path: &str) -> Failure {
+    Failure::failed(format!("{path} changed during the review"))
 }

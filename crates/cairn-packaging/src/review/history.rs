@@ -1,29 +1,26 @@
 //! What git knows of a package's directory.
 
+use super::listing::{Listed, Listing};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{self, Source};
-use cairn_core::tree::Package;
-use cairn_core::tree::{Name, RECIPE};
+use cairn_core::text::quote;
+use cairn_core::tree::{Name, Package};
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
-use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
 /// One package's directory through time.
-pub struct History {
-    root: PathBuf,
-    name: Name,
+pub struct History<'a> {
+    root: &'a Path,
+    package: &'a Package,
     directory: String,
 }
 
-impl History {
-    pub fn new(root: &Path, package: &Package) -> History {
-        History {
-            root: root.to_owned(),
-            name: package.name.clone(),
-            directory: package.path_of(".").trim_end_matches("/.").to_owned(),
-        }
+impl<'a> History<'a> {
+    pub fn new(root: &'a Path, package: &'a Package) -> History<'a> {
+        History { root, package, directory: package.path_of(".").trim_end_matches("/.").to_owned() }
     }
 
     /// The full hash of a revision.
@@ -38,11 +35,11 @@ impl History {
     /// The newest commit of `digests/GROUP.txt` in which the package had a digest and
     /// another directory than now. `None` without such a commit, or without git.
     pub fn recorded_before(&self) -> Option<String> {
-        let file = format!("digests/{}.txt", self.name.group());
+        let file = format!("digests/{}.txt", self.package.name.group());
         let commits = self.git().text(&["log", "--format=%H", "--", &file]).ok()?;
         let recorded = |commit: &str| {
             let digests = self.git().text(&["show", &format!("{commit}:./{file}")]).unwrap_or_default();
-            digests.lines().any(|line| line.split(' ').nth(1) == Some(self.name.base()))
+            digests.lines().any(|line| line.split(' ').nth(1) == Some(self.package.name.base()))
         };
         commits
             .lines()
@@ -51,26 +48,49 @@ impl History {
     }
 
     /// The difference of the directory as it lies here, files that git does not know included.
-    pub fn changes(&self, base: &str) -> Result<String> {
-        let difference =
-            ["diff", "--no-color", "--no-ext-diff", "--no-textconv", base, "--", &self.directory];
-        let mut shown = self.git().text(&difference)?;
-        let unknown =
-            self.git().text(&["ls-files", "-z", "--others", "--exclude-standard", "--", &self.directory])?;
-        for path in unknown.split('\0').filter(|path| !path.is_empty()) {
-            let mut git = self.git().command(&["diff", "--no-color", "--no-index", "--", "/dev/null", path]);
-            shown.extend(program::differences(&mut git)?);
+    pub fn changes(&self, base: &str) -> Result<Vec<u8>> {
+        let diff = ["diff", "--text", "--no-color", "--no-ext-diff", "--no-textconv"];
+        let mut shown = program::run(self.git().command(&diff).args([base, "--", &self.directory]))?;
+        let unknown = self.git().text(&["ls-files", "-z", "--others", "--", &self.directory])?;
+        let unknown: BTreeSet<&str> = unknown.split('\0').collect();
+        let files = self.package.files.iter().chain([&self.package.containerfile]);
+        let paths: BTreeSet<String> = files.map(|file| self.package.path_of(&file.path)).collect();
+        for path in paths.iter().filter(|path| unknown.contains(path.as_str())) {
+            let mut git = self.git().command(&diff);
+            git.args(["--no-index", "--", "/dev/null", path]);
+            shown.extend(program::differences(&mut git)?.unwrap_or_default());
         }
         Ok(shown)
     }
 
     /// The sources that the definition named at `base`.
-    pub fn sources(&self, base: &str) -> Result<BTreeMap<Digest, Source>> {
-        let path = format!("{}/{RECIPE}", self.directory);
-        match self.git().text(&["show", &format!("{base}:./{path}")]) {
-            Ok(recipe) if self.directory != "." => sources_of(&path, &recipe),
-            _ => Ok(BTreeMap::new()),
+    pub fn sources(&self, base: &str) -> BTreeMap<Digest, Source> {
+        let path = self.package.path_of(&self.package.containerfile.path);
+        sources_of(self.package, &blob(self.root, base, &path).unwrap_or_default())
+    }
+
+    /// The git command that turns the files of the definition `current` into those of `wanted`, if a commit has them.
+    pub fn restore_command(&self, current: &str, wanted: &str) -> Option<String> {
+        let [current, wanted] =
+            [current, wanted].map(|text| Listing::parse(text, &self.package.containerfile.path));
+        let files: BTreeMap<String, Option<Listed>> =
+            wanted.differences(&current).map(|(path, _, file)| (self.package.path_of(path), file)).collect();
+        if files.is_empty() {
+            return None;
         }
+        let has_all = |commit: &String| files.iter().all(|(path, file)| self.file_at(commit, path) == *file);
+        let commit = commits(self.root, &self.directory).into_iter().find(has_all)?;
+        let paths: Vec<String> = files.keys().map(|path| quote(path)).collect();
+        Some(format!("git restore --source={commit} -- {}", paths.join(" ")))
+    }
+
+    fn file_at(&self, commit: &str, path: &str) -> Option<Listed> {
+        let content = Digest::of(&blob(self.root, commit, path)?);
+        let entry = self.git().text(&["--literal-pathspecs", "ls-tree", commit, "--", path]).ok()?;
+        Some(match entry.split(' ').next()? {
+            "120000" => Listed::Link { target: content },
+            mode => Listed::File { content, executable: mode == "100755" },
+        })
     }
 
     /// The inputs whose recorded images changed last, if the package itself has not changed since.
@@ -94,25 +114,34 @@ impl History {
     }
 
     fn git(&self) -> Git<'_> {
-        Git::Clone(&self.root)
+        Git::Clone(self.root)
     }
 }
 
 /// The version of a file that has this hash, if a commit has it. History can be rewritten, but not to another
 /// text with the same hash.
 pub fn earlier(root: &Path, path: &str, hash: Digest) -> Option<Vec<u8>> {
-    let git = Git::Clone(root);
-    let commits =
-        git.text(&["--literal-pathspecs", "log", "--full-history", "--format=%H", "--", path]).ok()?;
-    let version = |commit: &str| git.run(&["cat-file", "blob", &format!("{commit}:./{path}")]).ok();
-    commits.lines().filter_map(version).find(|bytes| Digest::of(bytes) == hash)
+    let mut versions = commits(root, path).into_iter().filter_map(|commit| blob(root, &commit, path));
+    versions.find(|bytes| Digest::of(bytes) == hash)
 }
 
-/// The sources that an earlier Containerfile names.
-pub(super) fn sources_of(path: &str, text: &str) -> Result<BTreeMap<Digest, Source>> {
-    let bad = |error: cairn_core::containerfile::Error| {
-        Failure::failed(format!("the earlier {path} cannot be read")).because(&error)
-    };
-    let recipe = cairn_core::containerfile::parse(path, text).map_err(bad)?;
-    Ok(plan::needs(&recipe, &BTreeMap::new()).map_err(bad)?.sources)
+/// The commits that changed a path, newest first. Without git there are none.
+fn commits(root: &Path, path: &str) -> Vec<String> {
+    let log =
+        Git::Clone(root).text(&["--literal-pathspecs", "log", "--full-history", "--format=%H", "--", path]);
+    log.unwrap_or_default().lines().map(str::to_owned).collect()
+}
+
+fn blob(root: &Path, commit: &str, path: &str) -> Option<Vec<u8>> {
+    Git::Clone(root).run(&["cat-file", "blob", &format!("{commit}:./{path}")]).ok()
+}
+
+/// The sources in an earlier Containerfile of the package. If it cannot be read, every source counts as new.
+pub(super) fn sources_of(package: &Package, text: &[u8]) -> BTreeMap<Digest, Source> {
+    let recipe =
+        cairn_core::containerfile::parse(&package.containerfile.path, &String::from_utf8_lossy(text));
+    recipe
+        .and_then(|recipe| plan::needs(&recipe, &package.args))
+        .map(|needs| needs.sources)
+        .unwrap_or_default()
 }

@@ -1,134 +1,81 @@
-//! Source archives side by side.
+//! Each new source beside the earlier one whose contents are most like it. The archives' names play no part.
 
-use super::ReviewWriter;
-use super::archive::{self, Item, MAX_SHOWN};
-use cairn_build::Sources;
+use super::archive::Archive;
+use super::{Review, compare};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::Source;
-use cairn_core::store::Store;
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::PathBuf;
+use cairn_core::text::count;
+use std::collections::{BTreeMap, BTreeSet};
 
-type List = BTreeMap<Digest, Source>;
-type Items = BTreeMap<String, Item>;
+/// The sources of an earlier definition, with their addresses where those are known.
+pub type Earlier = BTreeMap<Digest, Option<Source>>;
 
-/// Every source of now, beside what it was.
-pub fn show(out: ReviewWriter<'_>, store: &Store, fetch: &dyn Sources, old: &List, new: &List) -> Result<()> {
-    let mut gone: List =
-        old.iter().filter(|(digest, _)| !new.contains_key(*digest)).map(|(d, s)| (*d, s.clone())).collect();
-    for (digest, source) in new {
-        if old.contains_key(digest) {
-            out.heading(&format!("unchanged source {}", source.url));
+/// How many bytes are printed of a package's sources that resemble no earlier one.
+const BUDGET_OF_AN_UPDATE: u64 = 16 << 20;
+const BUDGET_OF_A_NEW_PACKAGE: u64 = 256 << 10;
+
+/// `old` is `None` if the package has no earlier definition. Fails if a new source cannot be read.
+pub fn show(out: &Review<'_>, old: Option<&Earlier>, new: &BTreeMap<Digest, Source>) -> Result<()> {
+    let mut budget = if old.is_some() { BUDGET_OF_AN_UPDATE } else { BUDGET_OF_A_NEW_PACKAGE };
+    let mut gone = Vec::new();
+    for (hash, source) in old.into_iter().flatten().filter(|(hash, _)| !new.contains_key(*hash)) {
+        let name = source.as_ref().map_or(hash.to_string(), |source| source.url.to_string());
+        match fetch(out, hash, source.as_ref()).and_then(|_| read(out, hash, &name)) {
+            Ok(archive) => gone.push((name, archive)),
+            Err(why) => out.omit(&format!("the earlier source {name}: {}", why.line())),
+        }
+    }
+    let mut unpaired: BTreeSet<&String> = gone.iter().map(|(name, _)| name).collect();
+    for (hash, source) in new.iter().filter(|(hash, _)| old.is_none_or(|old| !old.contains_key(*hash))) {
+        let (url, size) = (source.url.to_string(), fetch(out, hash, Some(source))?);
+        if gone.is_empty() && size > budget && !out.searches_large_sources {
+            out.omit(&format!("the new source {url}, {size} bytes"));
             continue;
         }
-        let stem = stem(source);
-        let before = gone.iter().find(|(_, s)| self::stem(s) == stem).map(|(digest, _)| *digest);
-        match before.and_then(|digest| gone.remove_entry(&digest)) {
-            Some((before, was)) => {
-                out.heading(&format!("source {}\n     after {}", source.url, was.url));
-                let (a, b) = (open(store, fetch, &before, &was)?, open(store, fetch, digest, source)?);
-                compare(out, store, &a, &b)?;
-            }
-            None => {
-                out.heading(&format!("new source {}", source.url));
-                let items = open(store, fetch, digest, source)?.items;
-                out.text(&format!("{} files\n", items.len()));
-                binaries(out, items.iter());
-            }
+        let archive = read(out, hash, &url)?;
+        let scored = gone.iter().map(|before| (archive.likeness(&before.1), before));
+        if let Some((1.., (name, before))) = scored.max_by_key(|(likeness, _)| *likeness) {
+            out.heading(&format!("source {url}"));
+            out.line(&format!("     after {name}"));
+            unpaired.remove(name);
+            compare::archives(out, "", before, &archive, 0)?;
+        } else {
+            out.heading(&format!("new source {url}"));
+            show_whole(out, hash, &archive, &mut budget)?;
         }
     }
-    for source in gone.values() {
-        out.heading(&format!("no longer a source {}", source.url));
+    unpaired.iter().for_each(|name| out.heading(&format!("no longer a source {name}")));
+    Ok(())
+}
+
+fn show_whole(out: &Review<'_>, hash: &Digest, archive: &Archive, budget: &mut u64) -> Result<()> {
+    let bytes: u64 = archive.items.values().map(|item| item.bytes).sum();
+    if bytes <= *budget {
+        *budget -= bytes;
+        return compare::archives(out, "", &Archive::default(), archive, 0);
+    }
+    let (files, place) = (count(archive.items.len(), "file"), out.store.source_path(hash));
+    out.omit(&format!("{files} with {bytes} bytes and no earlier version, in {}", place.display()));
+    for (key, item) in &archive.items {
+        if let (true, Some(hash)) = (item.is_binary, item.content) {
+            out.line(&compare::binary_label(&compare::name(key), item.bytes, hash));
+        }
     }
     Ok(())
 }
 
-/// The file's name without its digits: what versions of one source have in common.
-fn stem(source: &Source) -> String {
-    let url = source.url.to_string();
-    let name = url.rsplit('/').next().unwrap_or_default();
-    name.chars().filter(|c| c.is_alphabetic()).collect()
-}
-
-/// A source in the store, and what is in it.
-struct Opened {
-    digest: Digest,
-    items: Items,
-}
-
-fn open(store: &Store, fetch: &dyn Sources, digest: &Digest, source: &Source) -> Result<Opened> {
-    fetch
-        .fetch(&source.url, digest, &mut |_, _| {})
-        .map_err(|e| Failure::failed(format!("{} could not be downloaded", source.url)).cause(e))?;
-    let items = archive::list(file(store, digest)?).map_err(doing(format!("read {}", source.url)))?;
-    Ok(Opened { digest: *digest, items })
-}
-
-/// Hashed again, whoever put it there.
-fn file(store: &Store, digest: &Digest) -> Result<fs::File> {
-    store.open_source(digest).map_err(doing("open a source"))
-}
-
-fn compare(out: ReviewWriter<'_>, store: &Store, old: &Opened, new: &Opened) -> Result<()> {
-    let changed: Vec<&String> =
-        new.items.iter().filter(|(path, item)| old.items.get(*path) != Some(item)).map(|(p, _)| p).collect();
-    let removed: Vec<&String> = old.items.keys().filter(|path| !new.items.contains_key(*path)).collect();
-    out.text(&format!(
-        "{} files, {} new or changed, {} removed\n",
-        new.items.len(),
-        changed.len(),
-        removed.len()
-    ));
-    binaries(out, changed.iter().map(|path| (*path, &new.items[*path])));
-    for path in removed {
-        out.text(&format!("removed {path}\n"));
+/// Makes sure that the store has the source with this hash, and returns its size.
+fn fetch(out: &Review<'_>, hash: &Digest, source: Option<&Source>) -> Result<u64> {
+    if let Some(Source { url, .. }) = source {
+        let failed = |why| Failure::failed(format!("{url} could not be downloaded")).cause(why);
+        out.fetch.fetch(url, hash, &mut |_, _| {}).map_err(failed)?;
+    } else {
+        out.store.open_source(hash).map_err(doing("open a source"))?;
     }
-    let shown = |path: &&&String| {
-        let item = &new.items[**path];
-        !item.binary && !item.link && item.bytes <= MAX_SHOWN
-    };
-    for path in changed.iter().filter(|path| !shown(path)) {
-        let item = &new.items[*path];
-        let why = if item.link { "a link" } else { "too long or binary" };
-        out.text(&format!("not shown ({why}): {path}, {} bytes, {}\n", item.bytes, item.digest));
-    }
-    let shown: Vec<&str> = changed.iter().filter(shown).map(|path| path.as_str()).collect();
-    differences(out, store, old, new, &shown)
+    Ok(out.store.source_path(hash).metadata().map_err(doing("open a source"))?.len())
 }
 
-/// What nobody can read, first.
-fn binaries<'a>(out: ReviewWriter<'_>, items: impl Iterator<Item = (&'a String, &'a Item)>) {
-    for (path, item) in items.filter(|(_, item)| item.binary) {
-        out.text(&format!("BINARY {path}, {} bytes, {}\n", item.bytes, item.digest));
-    }
-}
-
-/// `diff -u` of the texts, through files that are named by number.
-fn differences(
-    out: ReviewWriter<'_>,
-    store: &Store,
-    old: &Opened,
-    new: &Opened,
-    paths: &[&str],
-) -> Result<()> {
-    let directory = store.tmp_dir().map_err(doing("make a directory"))?;
-    let copy = |side: &str, number: usize| directory.path().join(format!("{side}-{number}"));
-    let numbers: BTreeMap<&str, usize> = paths.iter().copied().zip(0..).collect();
-    for (side, opened) in [("old", old), ("new", new)] {
-        let taken = archive::read(
-            file(store, &opened.digest)?,
-            |path| numbers.contains_key(path),
-            |path, bytes| archive::write(&copy(side, numbers[path]), bytes),
-        );
-        taken.map_err(doing("read a source"))?;
-    }
-    for (path, number) in &numbers {
-        let side = |side: &str| Some(copy(side, *number)).filter(|file| file.exists());
-        let nothing = || PathBuf::from("/dev/null");
-        let (a, b) = (side("old").unwrap_or_else(nothing), side("new").unwrap_or_else(nothing));
-        out.diff(path, [&a, &b])?;
-    }
-    Ok(())
+fn read(out: &Review<'_>, hash: &Digest, name: &str) -> Result<Archive> {
+    Archive::read(&out.store.source_path(hash)).map_err(doing(format!("read {name}")))
 }

@@ -2,7 +2,7 @@
 
 use super::{Agenda, Duty};
 use crate::impact::built_here;
-use crate::reviews::Shown;
+use crate::reviews::{self, Shown};
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
@@ -55,11 +55,11 @@ impl Agenda {
             commands
                 .push(format!("cairn reproduce {name} && cairn sign --as {person} --settle {image} {name}"));
         }
-        let shown = store.map(Shown::read);
-        if subjects(Duty::Review)
-            .iter()
-            .any(|subject| !shown.as_ref().is_some_and(|shown| shown.covers(person, subject)))
-        {
+        let shown = store.map(Shown::read).unwrap_or_default();
+        let opinions = [subjects(Duty::Propose), subjects(Duty::Review)].concat();
+        let snapshot = if self.has(person, Duty::Snapshot) { vec![gate.platform()] } else { Vec::new() };
+        let changes = reviews::changes(gate, &opinions, &snapshot).unwrap_or_default();
+        if changes.iter().any(|change| shown.omissions(person, change).is_none()) {
             commands.push(format!("cairn review --as {person} --due"));
         }
         let flags = [Duty::Propose, Duty::Review, Duty::Vote, Duty::Snapshot]

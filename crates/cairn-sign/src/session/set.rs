@@ -1,10 +1,8 @@
 //! `cairn sign` without names: everything that this person has not signed yet, with one signature.
 
 use super::Session;
-use crate::reviews::{self, Shown};
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
-use cairn_core::text::count;
 use cairn_trust::directory::SETS;
 use cairn_trust::expiry;
 use cairn_trust::people::Role;
@@ -39,34 +37,18 @@ impl Session<'_> {
         Ok(standing)
     }
 
-    /// Proposes every recorded definition that lacks a proposal, except those that this person reviewed.
-    pub fn propose_all(&mut self) -> Result<()> {
+    /// Proposes these definitions with one signature.
+    pub fn propose_all(&mut self, subjects: &[&Subject]) -> Result<()> {
         self.needs(Role::Maintainer)?;
-        let mut subjects = reviews::unsigned_by(self.gate, Some(&self.signer.person.id));
-        subjects.retain(|subject| {
-            let need = self.trust.policy.group(subject.name.group()).maintainers as usize;
-            self.gate.verdict(&subject.name).tally.maintainers.len() < need
-        });
         let entries = subjects.iter().map(|subject| Statement::Maintainer(self.opinion(subject))).collect();
-        self.write_set("maintainer", entries, &subjects)
+        self.write_set("maintainer", entries, subjects)
     }
 
-    /// Signs reviews of exactly the definitions that `cairn review` showed. Gives the number of the others.
-    pub fn review_all(&mut self) -> Result<usize> {
+    /// Signs reviews of these definitions with one signature.
+    pub fn review_all(&mut self, subjects: &[&Subject]) -> Result<()> {
         self.needs(Role::Reviewer)?;
-        let (me, shown) = (&self.signer.person.id, Shown::read(self.store));
-        let (read, unread): (Vec<&Subject>, _) = reviews::unsigned_by(self.gate, Some(me))
-            .into_iter()
-            .partition(|subject| shown.covers(me, subject));
-        if !unread.is_empty() {
-            self.output.note(&format!(
-                "Left out, because cairn review has not shown the current definition: {}",
-                count(unread.len(), "package")
-            ));
-        }
-        let entries = read.iter().map(|subject| Statement::Review(self.opinion(subject))).collect();
-        self.write_set("review", entries, &read)?;
-        Ok(unread.len())
+        let entries = subjects.iter().map(|subject| Statement::Review(self.opinion(subject))).collect();
+        self.write_set("review", entries, subjects)
     }
 
     /// With `singly`, only a single signature by a key of the kind in use will do.

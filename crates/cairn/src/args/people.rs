@@ -67,15 +67,15 @@ pub struct Signer {
 
 #[derive(Debug, Args)]
 pub struct Review {
-    /// The package [default: all that changed since your last review]
+    /// The package [default: all that you have not signed]
     pub name: Option<String>,
     /// Who reads [default: the person whose key is here]
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
     pub person: Option<String>,
-    /// Leave out what has enough reviews already
+    /// Show only what lacks a proposal, a review or a snapshot
     #[arg(long, conflicts_with = "name")]
     pub due: bool,
-    /// Compare with this git revision [default: your last review, or else the last recorded definition]
+    /// Compare with this git revision [default: the last release, or without signers the last recorded definition]
     #[arg(long, value_name = "REVISION", requires = "name")]
     pub since: Option<String>,
     /// Use only sources that are in the store already

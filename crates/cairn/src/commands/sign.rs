@@ -2,10 +2,13 @@
 //! goes into one set of each kind.
 
 use crate::args::{self, Sign, StatementKinds, Withdraw};
+use crate::output::prompt::confirm_changes;
 use crate::output::{Output, count};
 use cairn_core::failure::{Failure, Result};
+use cairn_core::platform::Platform;
 use cairn_core::reference::Reference;
 use cairn_core::text::visible_line;
+use cairn_sign::reviews::{self, Opinions, Shown};
 use cairn_sign::session::Session;
 use cairn_sign::signer::{Signer, named_person};
 use cairn_sign::snapshot;
@@ -23,9 +26,12 @@ pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
         (session.in_toto, session.renew) = (args.in_toto, args.renew);
         let names = workspace.lookup()?.find_all(&args.packages.names)?;
         if names.is_empty() {
-            sign_sets(session, what, votes)?;
+            sign_sets(workspace, session, what, votes)?;
         } else {
-            for subject in &subject::chosen(session.gate.subjects(), &names)? {
+            let subjects = subject::chosen(session.gate.subjects(), &names)?;
+            let opinions = if what.propose || what.review { subjects.iter().collect() } else { Vec::new() };
+            show_unseen(workspace, session, &opinions, what.snapshot)?;
+            for subject in &subjects {
                 sign_one(session, subject, what, votes)?;
             }
             if session.written == 0 && !what.snapshot {
@@ -53,6 +59,7 @@ pub fn withdraw(workspace: &Workspace, args: &Withdraw, output: Output) -> Resul
                 .or_else(|unknown| repository.parse().map_err(|_| unknown))?;
             images.extend(snapshot::versions(session.gate, &name, digest)?);
         }
+        show_unseen(workspace, session, &[], args.undo)?;
         let reason = if args.undo { None } else { Some(visible_line(&args.reason)) };
         show_snapshot(&session.withdraw(&images, reason.as_deref(), workspace.state()?.read()?)?, output);
         if !args.undo {
@@ -112,17 +119,48 @@ fn with_session(
     Ok(())
 }
 
-fn sign_sets(session: &mut Session<'_>, what: &StatementKinds, votes: bool) -> Result<()> {
+/// Comes before every proposal, review and snapshot.
+fn show_unseen(
+    workspace: &Workspace,
+    session: &Session<'_>,
+    opinions: &[&Subject],
+    snapshot: bool,
+) -> Result<()> {
+    let changes = reviews::changes(session.gate, opinions, if snapshot { &Platform::ALL } else { &[] })?;
+    confirm_changes(workspace, &session.signer.person.id, &changes)
+}
+
+fn sign_sets(
+    workspace: &Workspace,
+    session: &mut Session<'_>,
+    what: &StatementKinds,
+    votes: bool,
+) -> Result<()> {
     if what.settle.is_some() {
         return Err(
             Failure::usage("name the package that this is about").suggest("sign --settle DIGEST NAME")
         );
     }
-    if what.propose {
-        session.propose_all()?;
+    let (gate, me) = (session.gate, &session.signer.person.id);
+    let Opinions { proposals, reviews, unread } =
+        Opinions::choose(gate, me, &Shown::read(session.store), what.propose, what.review);
+    let has_nothing_to_sign = proposals.is_empty() && reviews.is_empty() && !unread.is_empty();
+    if !has_nothing_to_sign {
+        show_unseen(workspace, session, &[&proposals[..], &reviews].concat(), what.snapshot)?;
     }
-    if what.review && session.review_all()? > 0 && session.written == 0 {
-        let me = &session.signer.person.id;
+    if what.propose {
+        session.propose_all(&proposals)?;
+    }
+    if what.review {
+        session.review_all(&reviews)?;
+    }
+    if let due @ 1.. = unread.iter().filter(|subject| reviews::lacks_review(gate, subject)).count() {
+        let packages = count(due, "package");
+        session.output.note(&format!(
+            "Left out, because cairn review has not shown the current definition: {packages}"
+        ));
+    }
+    if has_nothing_to_sign {
         return Err(Failure::usage("cairn review has shown nothing that you could sign")
             .suggest(format!("review --as {me}")));
     }

@@ -1,10 +1,13 @@
-//! Questions at a terminal, and what is shown of a root document before it is signed.
+//! Questions at a terminal, and what is shown of a root document or a change before it is signed.
 
-use super::Output;
+use super::{Output, count};
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_packaging::review::Review;
 use cairn_packaging::review::history::earlier;
 use cairn_sign::policy::Proposal;
+use cairn_sign::reviews::{Change, Comparison, Shown};
 use cairn_trust::statement::Root;
+use cairn_workspace::Workspace;
 use serde_json::json;
 use std::io::{self, IsTerminal};
 use std::path::Path;
@@ -31,7 +34,50 @@ pub fn confirm(tree: &Path, proposal: &Proposal, root: &Root, yes: bool) -> Resu
     if yes {
         return Ok(true);
     }
-    match ask("Compare new fingerprints with their owners. Sign this root? [y/N]")? {
+    agree("Compare new fingerprints with their owners. Sign this root?")
+}
+
+/// Shows the changes that `cairn review` has not shown to this person, even with `--quiet`. At a terminal it asks
+/// for consent to those, to a step back, and to parts that could not be shown.
+pub fn confirm_changes(workspace: &Workspace, person: &str, changes: &[Change<'_>]) -> Result<()> {
+    let (fetch, other) = (workspace.sources(true)?, workspace.on(workspace.platform().other()));
+    let write = |text: &str| eprint!("{text}");
+    let out = Review { searches_large_sources: false, ..workspace.review(&fetch, &write)? };
+    let (shown, mut needs_consent) = (Shown::read(out.store), false);
+    for change in changes {
+        let is_step_back = matches!(change, Change::Definition(_, Comparison { step_back: Some(_), .. }));
+        match shown.omissions(person, change) {
+            Some(0) if !is_step_back => continue,
+            Some(parts) if !is_step_back => {
+                out.line(&format!(
+                    "{}: cairn review marked {} \"not shown\"",
+                    change.title(),
+                    count(parts, "part")
+                ));
+            }
+            _ => {
+                let side = if change.platform() == workspace.platform() { workspace } else { &other };
+                if let Err(why) = side.show_change(&out, change) {
+                    out.omit(&format!("the rest of {}: {}", change.title(), why.what));
+                    out.line(&format!(
+                        "To see it: cairn {}review {}",
+                        side.scope().platform_option(),
+                        change.name()
+                    ));
+                }
+            }
+        }
+        needs_consent = true;
+    }
+    if needs_consent {
+        agree("Your signature covers all of the above. Sign?")?;
+    }
+    Ok(())
+}
+
+/// Returns false without a terminal, and fails if the user declines.
+fn agree(question: &str) -> Result<bool> {
+    match ask(&format!("{question} [y/N]"))? {
         Some(answer) if !matches!(answer.to_lowercase().as_str(), "y" | "yes") => {
             Err(Failure::failed("nothing was signed"))
         }
