@@ -20,6 +20,7 @@ use cairn_workspace::names;
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
+    workspace.warn_of_untracked_files();
     let what = &args.what;
     let votes = what.vote || !(what.review || what.propose || what.snapshot || what.settle.is_some());
     with_session(workspace, &args.signer, output, |session| {
