@@ -7,6 +7,7 @@ use std::path::PathBuf;
 
 use cairn_core::digest::Digest;
 use cairn_core::plan::SourceUrl;
+pub use cairn_core::platform::TWINS;
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
 use cairn_packed::Packing;
@@ -20,9 +21,7 @@ pub const NAME: &str = "qemu 10.0.13";
 /// The oldest common arm64 CPU, and a recent one for the second build of `reproduce`.
 pub const CPU: &str = "cortex-a53";
 pub const OTHER_CPU: &str = "neoverse-n1";
-/// The amd64 package with the twins.
-pub const TWINS: &str = "bootstrap/twins";
-/// Where its image has each program as `NAME`, and the start of its arm64 original as `NAME.start`.
+/// Where the image of [`TWINS`] has each program as `NAME`, and the start of its arm64 original as `NAME.start`.
 pub(crate) const TWINS_DIRECTORY: &str = "usr/libexec/twins";
 
 const PACKAGE: &str = "pool/main/q/qemu/qemu-user_10.0.13+ds-0+deb13u1_amd64.deb";

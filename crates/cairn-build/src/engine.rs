@@ -55,6 +55,7 @@ use crate::chain::Trees;
 use crate::drivers::Foreign;
 use crate::error::Error;
 use crate::progress::{Progress, Silent};
+use crate::provenance::Builder;
 use crate::record::BuildRecord;
 use crate::request::Circumstances;
 use crate::secrets::Secrets;
@@ -99,8 +100,8 @@ pub struct Options {
     pub proxies: Vec<(String, String)>,
     /// What an application's RUN lines may mount.
     pub secrets: Secrets,
-    /// The layers of the image of [`crate::emulator::TWINS`], if emulated steps are to use it.
-    pub twins: Vec<Digest>,
+    /// The build of [`crate::emulator::TWINS`], if emulated steps are to use it.
+    pub twins: Option<BuildRecord>,
 }
 
 impl Default for Options {
@@ -118,7 +119,7 @@ impl Default for Options {
             network: false,
             proxies: Vec::new(),
             secrets: Secrets::default(),
-            twins: Vec::new(),
+            twins: None,
         }
     }
 }
@@ -149,6 +150,7 @@ pub struct Engine {
     pub replaced: BTreeSet<Name>,
     alone: OnceLock<BTreeMap<Name, Prebuilt>>,
     trees: Trees,
+    builder: Builder,
     images: Mutex<HashMap<Digest, Arc<Image>>>,
     /// Packages being built now.
     busy: AtomicUsize,
@@ -207,6 +209,7 @@ impl Engine {
     pub fn new(store: Arc<Store>, tree: Arc<Tree>, options: Options) -> Self {
         Self {
             trees: Trees::new(store.clone()),
+            builder: Builder::of(&store),
             store,
             tree,
             options,

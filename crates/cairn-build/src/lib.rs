@@ -40,6 +40,7 @@ pub mod drivers;
 pub mod error;
 pub mod pinned;
 pub mod progress;
+pub mod provenance;
 pub mod sources;
 
 pub mod emulator;

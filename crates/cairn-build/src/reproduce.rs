@@ -31,7 +31,7 @@ use cairn_core::tree::Name;
 
 use crate::diff::{self, Difference, Known, Side};
 use crate::drivers;
-pub use crate::engine::reproduced::{reproduced, reproduced_key};
+pub use crate::engine::reproduced::{differed, reproduced, reproduced_key};
 use crate::engine::{Built, Engine, Options};
 use crate::error::Error;
 use crate::record::BuildRecord;
@@ -151,12 +151,17 @@ impl Engine {
         again.iter().map(compare).collect()
     }
 
-    /// Remembers that a package was reproduced, if every witness got its image.
+    /// Remembers whether a package was reproduced: every witness, now and earlier, must have got its image.
     fn note(&self, built: &Built, results: &[Reproduced]) -> Result<(), ReproduceError> {
         let of_it = |result: &&Reproduced| result.first.record.name == built.record.name;
         let (equal, different): (Vec<_>, Vec<_>) =
             results.iter().filter(of_it).partition(|result| result.is_equal());
-        if different.is_empty() && !equal.is_empty() {
+        if differed(&self.store, &built.record)?.is_some() {
+            return Ok(());
+        }
+        if let Some(result) = different.first() {
+            self.note_difference(&built.record, result.second)?;
+        } else if !equal.is_empty() {
             let earlier = self.reproduced(&built.record)?.unwrap_or_default();
             let mut seen: Vec<&str> = equal.iter().map(|result| result.witness.as_str()).collect();
             // Keep the other engines that confirmed it before.

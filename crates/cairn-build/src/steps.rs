@@ -6,6 +6,7 @@
 //! ```text
 //! tree sha256:9a1b… plain
 //! layer sha256:77aa… 1024
+//! by 5c0e…
 //! cpu 0.5
 //! seconds 0.3
 //! ```
@@ -15,6 +16,8 @@
 
 use cairn_core::digest::{Digest, Hasher};
 use cairn_core::platform::Platform;
+
+use crate::provenance::Provenance;
 
 /// Builds a key. Fields are written with their length, so no two different lists of
 /// fields give the same bytes.
@@ -86,6 +89,7 @@ pub struct Record {
     pub seconds: f64,
     /// Its CPU time. Older versions did not record it.
     pub cpu_seconds: Option<f64>,
+    pub provenance: Provenance,
 }
 
 impl Record {
@@ -95,6 +99,9 @@ impl Record {
         let mut text = format!("tree {} {kind}\n", self.tree);
         if let Some((digest, size)) = &self.layer {
             text += &format!("layer {digest} {size}\n");
+        }
+        if self.provenance != Provenance::Unknown {
+            text += &format!("by {}\n", self.provenance);
         }
         if let Some(seconds) = self.cpu_seconds {
             text += &format!("cpu {seconds:.6}\n");
@@ -115,6 +122,8 @@ impl Record {
                 Some((digest.parse().ok()?, size.parse().ok()?))
             }
         };
+        let by = lines.next_if(|line| line.starts_with("by ")).and_then(|line| line.strip_prefix("by "));
+        let provenance = by.map_or(Provenance::Unknown, Provenance::parse);
         let cpu_seconds = match lines.next_if(|line| line.starts_with("cpu ")) {
             None => None,
             Some(line) => Some(line.strip_prefix("cpu ")?.parse().ok()?),
@@ -125,7 +134,7 @@ impl Record {
             "removes" => false,
             _ => return None,
         };
-        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds, cpu_seconds };
+        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds, cpu_seconds, provenance };
         lines.next().is_none().then_some(record)
     }
 }
@@ -142,13 +151,15 @@ mod tests {
             layer: Some((Digest::of(b"layer"), 1024)),
             seconds: 0.25,
             cpu_seconds: Some(0.5),
+            provenance: Provenance::Made { builder: Digest::of(b"builder"), twins: None },
         };
         let bytes = whole.encode();
         assert_eq!(Record::decode(&bytes), Some(whole.clone()));
         for length in 0..bytes.len() {
             assert_eq!(Record::decode(&bytes[..length]), None, "cut at {length}");
         }
-        let bare = Record { layer: None, plain: true, cpu_seconds: None, ..whole };
+        let bare =
+            Record { layer: None, plain: true, cpu_seconds: None, provenance: Provenance::Unknown, ..whole };
         assert_eq!(Record::decode(&bare.encode()), Some(bare));
     }
 

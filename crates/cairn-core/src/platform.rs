@@ -19,6 +19,9 @@ pub const ARGUMENT: &str = "TARGETPLATFORM";
 /// In front of a package's name, this means its amd64 image in a build for another platform.
 pub const CROSS: &str = "linux/amd64/";
 
+/// The amd64 package whose programs can stand in for emulated ones.
+pub const TWINS: &str = "bootstrap/twins";
+
 impl Platform {
     pub const ALL: [Platform; 2] = [Platform::Amd64, Platform::Arm64];
     /// The one that this program runs on.

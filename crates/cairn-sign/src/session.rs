@@ -1,5 +1,6 @@
 //! One person signs votes, reviews, proposals, settlements or a snapshot.
 
+mod own_build;
 mod place;
 mod set;
 mod settle;
@@ -7,6 +8,7 @@ mod snapshot;
 mod vote;
 
 use crate::signer::Signer;
+use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::report::Report;
@@ -29,6 +31,8 @@ pub struct Session<'a> {
     pub output: &'a dyn Report,
     /// Told the kind of each statement that was signed.
     pub signed: &'a dyn Fn(&Subject, &str),
+    /// Runs all steps of a build again.
+    pub rebuild: &'a dyn Fn(&BuildRecord) -> Result<()>,
     pub gate: &'a Gate,
     /// Inputs that a vote may rest on, as far as they were checked.
     pub sound_inputs: BTreeSet<(Platform, Name)>,

@@ -91,6 +91,8 @@ pub struct Reproduction {
     pub host: Host,
     /// Its RUN lines were allowed a network: `"network":true` in `optional`.
     pub network: bool,
+    /// The image of `bootstrap/twins` that it was built with: `"twins"` in `optional`.
+    pub twins: Option<Digest>,
 }
 
 /// Who reproduced.

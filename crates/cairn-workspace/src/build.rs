@@ -8,6 +8,7 @@ pub use cross::missing_cross_inputs;
 use crate::Workspace;
 use crate::estimate::{Estimator, Tasks};
 use cairn_build::drivers::Foreign;
+use cairn_build::record::BuildRecord;
 use cairn_build::request::Circumstances;
 use cairn_build::{Engine, Event, Options, gc};
 use cairn_core::failure::{Failure, Result};
@@ -17,6 +18,9 @@ use cairn_core::tree::application::records;
 use cairn_core::tree::{Name, Package, Tree};
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+/// Without `--cpus`, commands see this many, and also the idle ones.
+const DEFAULT_CPUS: u32 = 2;
 
 /// What the user can choose about a build.
 #[derive(Clone, Copy, Debug)]
@@ -61,7 +65,10 @@ impl Workspace {
             secrets: self.secrets()?.clone(),
             twins: self.twins(chosen)?,
             jobs: chosen.jobs.unwrap_or_else(|| parallel::cpus().div_ceil(2)),
-            circumstances: Circumstances { cpus: chosen.cpus.unwrap_or(2), ..Circumstances::default() },
+            circumstances: Circumstances {
+                cpus: chosen.cpus.unwrap_or(DEFAULT_CPUS),
+                ..Circumstances::default()
+            },
             idle_cpus: chosen.cpus.is_none(),
             update: chosen.update,
             no_cache: chosen.no_cache,
@@ -75,6 +82,21 @@ impl Workspace {
         engine.sources = Arc::new(self.sources(chosen.offline)?);
         self.watch(&mut engine);
         Ok(engine)
+    }
+
+    /// Runs all steps of one package again, without twins. An image that differs from `digests/` is not an error.
+    pub fn build_again(&self, record: &BuildRecord) -> Result<()> {
+        let foreign =
+            Foreign::ALL.into_iter().find(|engine| engine.name() == record.engine && engine.answers());
+        let cpus = record.cpus().filter(|cpus| *cpus != DEFAULT_CPUS);
+        let mut engine = self.engine(&BuildOptions { engine: foreign, cpus, ..BuildOptions::ONLINE })?;
+        let targets = [record.name.clone()];
+        (engine.options.rebuild, engine.targets) = (true, targets.clone().into());
+        self.fetch(&engine, &targets, false)?;
+        match engine.build(&targets) {
+            Ok(_) | Err(cairn_build::Error::DigestDiffers(_)) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
     }
 
     /// Whether results are compared with `digests/`, or recorded there.
@@ -94,7 +116,7 @@ impl Workspace {
 
     /// Shows what the engine does from now on.
     pub fn watch(&self, engine: &mut Engine) {
-        engine.progress = self.ui.progress(self.estimator(engine, !engine.options.twins.is_empty()));
+        engine.progress = self.ui.progress(self.estimator(engine, engine.options.twins.is_some()));
     }
 
     pub fn estimator(&self, engine: &Engine, twins: bool) -> Estimator {

@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 
 from application import SHELL, ApplicationTest
-from world import CAIRN, WORK
+from world import BASE, CAIRN, WORK, World, signed
 
 ARM = "--platform=linux/arm64"
 TWIN = """#include <stdio.h>
@@ -71,6 +71,27 @@ class Emulation(ApplicationTest):
         shutil.copy(self.busybox, recipe.parent)
         self.assertIn("twin: only in the first", self.cairn(ARM, "reproduce", "--twins", "--with=none", "a", status=3))
         self.assertIn("aarch64", self.cairn(ARM, "shell", "a", "--", "/busybox", "cat", "/twin"))
+
+    def test_votes_rest_only_on_trusted_twins(self) -> None:
+        world, twins = World(signed()), "bootstrap/twins"
+        world.define(twins, "1", lines="COPY busybox* /usr/libexec/twins/\n")
+        self.call("cc", "-static", self.write("twin.c", TWIN), "-o", world.recipe(twins).with_name("busybox"))
+        world.recipe(twins).with_name("busybox.start").write_bytes(self.busybox.read_bytes()[:256])
+        world.define(f"{BASE}-arm64", "1", lines='COPY busybox /\nRUN ["/busybox", "true"]\n')
+        shutil.copy(self.busybox, world.recipe(f"{BASE}-arm64").parent)
+        world.cairn("ada", "build", "--update", twins)
+        world.vouch(twins)
+        world.snapshot()
+        # One store serves both, because unpacking the emulator takes seconds.
+        cairn = functools.partial(world.cairn, str(downloads() / "store"), ARM)
+        cairn("build", "--update", "--twins", BASE)
+        for opinion in ["--as=ada", "--propose"], ["--as=bob", "--review"]:
+            cairn("sign", *opinion, "--vote", BASE)
+        world.snapshot()
+        self.assertIn("--twins", world.cairn("uma", "verify", ARM, BASE))
+        world.cairn("ada", "withdraw", twins, "--reason=broken")
+        self.assertIn(f"{twins} that is not trusted", world.cairn("uma", "verify", ARM, BASE, status=4))
+        self.assertRegex(cairn("sign", "--as=bob"), f"(?s){BASE} dispute bob.*twins that are not trusted")
 
     def test_an_emulated_cairn_says_so(self) -> None:
         (package,) = (downloads() / "store/sources/sha256").iterdir()

@@ -6,14 +6,15 @@ use cairn_core::digest::Digest;
 use cairn_core::image::{self, Config};
 use cairn_core::plan::{ImageRef, Plan};
 
-use super::Built;
 use super::package::Package;
 use super::stage::{Build, StepTime};
 use super::workers::Order;
+use super::{Built, Engine};
 use crate::drivers::{self, Foreign};
 use crate::error::Error;
 use crate::logs::Logs;
 use crate::progress::Event;
+use crate::provenance::{self, Provenance};
 use crate::record::{BuildRecord, Origin, host_facts};
 
 /// The label that carries a package's version.
@@ -34,22 +35,23 @@ impl Package<'_> {
             return Ok(built);
         }
         let plan = self.plan(None)?;
-        let (layers, steps) = match self.engine.options.foreign {
+        let (layers, steps, provenance) = match self.engine.options.foreign {
             None => {
                 let mut build = Build::new(self, &plan, true)?;
                 let files = build.run();
                 if self.source.application.is_some() {
                     super::last_build::remember(self, &build.found)?;
                 }
-                (files?.layers, Some(build.take_times()))
+                (files?.layers, Some(build.take_times()), build.provenance)
             }
-            Some(foreign) => (self.build_with(foreign, &plan)?, None),
+            Some(foreign) => (self.build_with(foreign, &plan)?, None, self.engine.builder.with(None)),
         };
         let config = &plan.stages.last().expect("a plan ends with its target").config;
         // Recorded digests of packages have the annotation on every layer.
         let own: usize = drivers::layered(&plan).iter().map(|stage| plan.stages[*stage].steps.len()).sum();
         let inherited = if self.source.application.is_some() { layers.len() - own } else { 0 };
         let mut built = self.seal(config, &layers, inherited, started)?;
+        built.record.host = self.engine.host(provenance);
         if let Some(steps) = steps {
             built.steps = StepTime::sum(&steps);
             built.record.cpu_milliseconds =
@@ -78,7 +80,6 @@ impl Package<'_> {
         let record = BuildRecord {
             engine: "remote".to_owned(),
             origin: Origin::Remote,
-            host: Vec::new(),
             ..self.record(&image.config, image.manifest, image.config_digest, &image.layers, started)
         };
         record.save(&self.engine.store)?;
@@ -146,13 +147,6 @@ impl Package<'_> {
         started: Instant,
     ) -> BuildRecord {
         let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let mut host = host_facts(self.engine.trees.ownership(), self.engine.options.circumstances.cpus);
-        if self.engine.is_emulating() {
-            host.push((super::record::EMULATOR.to_owned(), crate::emulator::NAME.to_owned()));
-        }
-        if self.engine.options.network {
-            host.push((super::record::NETWORK.to_owned(), "allowed".to_owned()));
-        }
         BuildRecord {
             name: self.name.clone(),
             version: config.labels.get(VERSION).cloned().unwrap_or_default(),
@@ -166,7 +160,22 @@ impl Package<'_> {
             finished: now.as_secs() as i64,
             milliseconds: started.elapsed().as_millis() as i64,
             cpu_milliseconds: None,
-            host,
+            host: Vec::new(),
         }
+    }
+}
+
+impl Engine {
+    /// What a record says about a build on this machine.
+    pub(super) fn host(&self, provenance: Provenance) -> Vec<(String, String)> {
+        let mut host = host_facts(self.trees.ownership(), self.options.circumstances.cpus);
+        if self.is_emulating() {
+            host.push((super::record::EMULATOR.to_owned(), crate::emulator::NAME.to_owned()));
+        }
+        if self.options.network {
+            host.push((super::record::NETWORK.to_owned(), "allowed".to_owned()));
+        }
+        host.push((provenance::FACT.to_owned(), provenance.to_string()));
+        host
     }
 }

@@ -38,7 +38,7 @@ impl Engine {
         let directory = emulator::directory(&self.store, &self.trees, self.sources.as_ref(), &mut told)?;
         let mut emulation =
             Emulation { directory, cpu: self.options.circumstances.emulated_cpu, ..Emulation::default() };
-        for layer in self.options.twins.iter().rev() {
+        for layer in self.options.twins.iter().flat_map(|twins| &twins.layers).rev() {
             let tree = self.store.tree_path(&self.trees.of_layer(layer)?.id).canonicalize()?;
             let directory = tree.join(emulator::TWINS_DIRECTORY);
             // A link could lead to the host's files.

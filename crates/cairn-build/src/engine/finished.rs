@@ -118,6 +118,7 @@ impl Engine {
                     engines.map(|engine| BuildRecord::displaced_key(&built.record.definition, engine)),
                 );
                 roots.push(super::reproduced::reproduced_key(&built.record));
+                roots.push(super::reproduced::differed_key(self.builder, &built.record));
                 roots.extend(built.record.layers.iter().map(Trees::layer_key));
                 finished.insert(node.name, Arc::new(built));
             }

@@ -12,6 +12,7 @@ use cairn_core::store::{self, Store};
 use cairn_core::tree::Name;
 
 use crate::owner::Ownership;
+use crate::provenance::{self, Provenance};
 
 /// The fact of a build with `--allow-network`.
 pub(super) const NETWORK: &str = "network";
@@ -21,7 +22,7 @@ pub(super) const EMULATOR: &str = "emulator";
 /// Where the image came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// It was built on this machine: its owner may sign it.
+    /// It was built in this store, or in one that this is a copy of: [`provenance`] tells which.
     Built,
     /// It was pulled, or taken from a mirror, and was trusted then.
     Pulled,
@@ -134,11 +135,31 @@ impl BuildRecord {
 
     /// Whether RUN lines were allowed a network.
     pub fn had_network(&self) -> bool {
-        self.host.iter().any(|(key, _)| key == NETWORK)
+        self.fact(NETWORK).is_some()
     }
 
     pub fn was_emulated(&self) -> bool {
-        self.host.iter().any(|(key, _)| key == EMULATOR)
+        self.fact(EMULATOR).is_some()
+    }
+
+    /// The number of CPUs that its commands were given.
+    pub fn cpus(&self) -> Option<u32> {
+        self.fact("cpusInside")?.parse().ok()
+    }
+
+    /// The image of the twins that any of its steps ran with.
+    pub fn twins(&self) -> Option<Digest> {
+        let Provenance::Made { twins, .. } = self.provenance()? else { return None };
+        twins
+    }
+
+    /// `None` in a record of an earlier release.
+    pub(crate) fn provenance(&self) -> Option<Provenance> {
+        self.fact(provenance::FACT).map(Provenance::parse)
+    }
+
+    fn fact(&self, name: &str) -> Option<&str> {
+        self.host.iter().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
     }
 
     /// The record as JSON.

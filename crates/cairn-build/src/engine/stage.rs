@@ -32,6 +32,7 @@ use crate::layer;
 use crate::logs::Logs;
 use crate::owner::{self, LinkOwners};
 use crate::progress::{self, Event};
+use crate::provenance::Provenance;
 use crate::steps::{Key, Record};
 use crate::times::{Comparison, Origins};
 use crate::view::{Layer, View};
@@ -58,6 +59,8 @@ pub struct Build<'a> {
     pub(super) logs: Logs,
     /// What has been taken from the store or executed, in order.
     times: Vec<StepTime>,
+    /// That of all those steps together.
+    pub(super) provenance: Provenance,
     /// The step at hand, counted from 1.
     pub(super) index: usize,
 
@@ -168,6 +171,7 @@ impl<'a> Build<'a> {
             partial: None,
             logs: Logs::new(&package.engine.store.logs(), &package.source.log_name()),
             times: Vec::new(),
+            provenance: package.engine.builder.with(None),
             index: 0,
             total: plan.stages.iter().map(|stage| stage.steps.len()).sum(),
             found: Vec::new(),
@@ -218,6 +222,7 @@ impl<'a> Build<'a> {
 
     /// Notes and tells that a step is done. It has no record if there was nothing to execute.
     pub(super) fn done(&mut self, at: At<'_>, record: Option<&Record>, cached: bool) {
+        self.provenance = record.map_or(self.provenance, |record| self.provenance.and(record.provenance));
         let (seconds, cpu_seconds) =
             record.map_or((0.0, Some(0.0)), |record| (record.seconds, record.cpu_seconds));
         let step = self.shown(at);
@@ -448,7 +453,10 @@ impl<'a> Build<'a> {
             add_mount_points(&root, &engine.trees.view(&files.chain)?)?;
         }
         let tree = if engine.reuses(self.package.name) { key } else { fresh(&key) };
-        let mut record = Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None };
+        let twins = engine.options.twins.as_ref().filter(|_| matches!(at.step.op, Op::Run(_)));
+        let provenance = engine.builder.with(twins.map(|twins| twins.image));
+        let mut record =
+            Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None, provenance };
         if at.output != Output::Tree {
             let layer = self.layer(at, &root, &made.links, &files.chain)?;
             record.layer = Some((layer.digest, layer.size));

@@ -12,6 +12,7 @@ use cairn_core::store::{self, Store};
 use cairn_core::tar::Owners;
 
 use crate::owner::{LinkOwners, Ownership};
+use crate::provenance::Provenance;
 use crate::steps::{Key, Record};
 use crate::view::{Layer, View};
 
@@ -154,7 +155,14 @@ impl Trees {
             self.store.unpack(digest)?;
         }
         let plain = crate::layer::is_plain(&self.store.tree_path(digest))?;
-        let record = Record { tree: *digest, plain, layer: None, seconds: 0.0, cpu_seconds: None };
+        let record = Record {
+            tree: *digest,
+            plain,
+            layer: None,
+            seconds: 0.0,
+            cpu_seconds: None,
+            provenance: Provenance::Unknown,
+        };
         self.store.put_step(&key, &record.encode())?;
         Ok(Tree { id: *digest, plain })
     }

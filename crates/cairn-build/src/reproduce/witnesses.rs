@@ -136,5 +136,8 @@ pub fn ask(
         let theirs = engine.reproduce(&able, false, &mut [&mut other as &mut dyn Witness], told)?;
         results.extend(theirs.into_iter().map(|result| (foreign.name(), result)));
     }
+    for (witness, result) in results.iter().filter(|(_, result)| result.is_equal()) {
+        engine.adopt(&result.first.record, witness)?;
+    }
     Ok(results)
 }

@@ -21,10 +21,16 @@ impl Session<'_> {
         for subject in self.gate.subjects() {
             let Some(record) = self.signable(subject, false)? else { continue };
             let singly = self.in_toto || self.trust.policy.signs_per_image(subject.name.group());
+            if subject.image == Some(record.image)
+                && !self.renew
+                && self.has_voted(subject, record.image, singly)?
+            {
+                standing += 1;
+                continue;
+            }
+            let record = self.own_build(subject, record)?;
             if subject.image != Some(record.image) {
                 self.vote_singly(subject, &record)?;
-            } else if !self.renew && self.has_voted(subject, record.image, singly)? {
-                standing += 1;
             } else {
                 entries.push(Statement::Reproduction(self.reproduction(subject, &record)));
                 match singly {
@@ -64,7 +70,8 @@ impl Session<'_> {
         let soon = self.now + expiry::notice(self.trust.policy.maximum_age.signature_days);
         let counts = |at: i64| {
             let (_, tally) = shortfall(&subject.question(image, at), &mine, self.trust.rules());
-            !tally.votes.is_empty() || !tally.machines.is_empty()
+            tally.votes.iter().any(|vote| self.gate.accepts_twins(vote.said.twins))
+                || !tally.machines.is_empty()
         };
         Ok(counts(self.now) && counts(soon) && (!self.in_toto || self.link_path(subject).exists()))
     }

@@ -15,7 +15,7 @@ use cairn_trust::directory;
 use cairn_trust::gate::Accept;
 use cairn_trust::inputs;
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Dispute, Host, Reproducer, Reproduction, Statement};
+use cairn_trust::statement::{Dispute, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status;
 use std::path::PathBuf;
@@ -25,7 +25,8 @@ const CREATOR: &str = concat!("cairn ", env!("CARGO_PKG_VERSION"));
 impl Session<'_> {
     /// Signs the local build of a package that was named.
     pub fn vote(&mut self, subject: &Subject) -> Result<()> {
-        self.signable(subject, true)?.map_or(Ok(()), |record| self.vote_singly(subject, &record))
+        let Some(record) = self.signable(subject, true)? else { return Ok(()) };
+        self.vote_singly(subject, &self.own_build(subject, record)?)
     }
 
     /// The record of the local build, if it may be signed. For a package that was named, most obstacles are errors.
@@ -45,6 +46,9 @@ impl Session<'_> {
         };
         if subject.image.is_none() {
             self.output.note(&format!("{}: not signed, digests/ has no image for it yet", subject.name));
+            return Ok(None);
+        }
+        if self.dispute_if_unreproducible(subject, &record)? {
             return Ok(None);
         }
         match self.obstacle(subject, &record)? {
@@ -80,7 +84,7 @@ impl Session<'_> {
     /// A vote in the definition's own directory, after a dispute if the image differs.
     pub(super) fn vote_singly(&mut self, subject: &Subject, record: &BuildRecord) -> Result<()> {
         if let Some(expected) = subject.image.filter(|expected| *expected != record.image) {
-            self.dispute(subject, record, expected, host::facts(record))?;
+            self.dispute(subject, record, expected, record.image)?;
         }
         let reproduction = self.reproduction(subject, record);
         if self.in_toto {
@@ -90,7 +94,7 @@ impl Session<'_> {
     }
 
     /// The record of a local build of this definition; never one of a downloaded image.
-    fn built_here(&self, subject: &Subject) -> Result<Option<BuildRecord>> {
+    pub(super) fn built_here(&self, subject: &Subject) -> Result<Option<BuildRecord>> {
         BuildRecord::load(self.store, Origin::Built, &subject.definition)
             .map_err(doing("read the build records"))
     }
@@ -144,30 +148,32 @@ impl Session<'_> {
             platform: record.platform.clone(),
             host: host::facts(record),
             network: record.had_network(),
+            twins: record.twins(),
         }
     }
 
-    fn dispute(
+    pub(super) fn dispute(
         &mut self,
         subject: &Subject,
         record: &BuildRecord,
         expected: Digest,
-        host: Host,
+        got: Digest,
     ) -> Result<()> {
         self.output.note(&format!(
-            "{}: this machine got {} and digests/ says {expected}: signing a dispute",
-            subject.name, record.image
+            "{}: this machine got {got} and digests/ says {expected}: signing a dispute",
+            subject.name
         ));
-        let files = self.differing(expected, record.image)?;
+        // The second build of `reproduce` is not kept.
+        let files = if self.store.has_blob(&got) { self.differing(expected, got)? } else { Vec::new() };
         let dispute = Dispute {
             name: subject.name.to_string(),
             definition: subject.definition,
             platform: record.platform.clone(),
             expected,
-            got: record.image,
+            got,
             files,
             timestamp: self.now,
-            host,
+            host: host::facts(record),
         };
         self.write(subject, "dispute", &Statement::Dispute(dispute))
     }

@@ -3,6 +3,7 @@
 use super::objections::{Objection, Objections, Said};
 use super::{CLOCK_SLACK, Ignored, Question, Reason, Refusal, Rules, Signed, Tally, Verified, Vote};
 use crate::people::{Key, Person, Role};
+use crate::policy::Policy;
 use crate::statement::{Dispute, Reproducer, Reproduction, Statement};
 use cairn_core::date::{self, DAY};
 use cairn_core::digest::Digest;
@@ -203,7 +204,7 @@ impl Count<'_> {
         let mut reasons: Vec<Reason> = against.into_iter().map(Reason::Disagreement).collect();
         self.count_reviews();
         self.tally.votes = std::mem::take(&mut self.votes).into_values().map(|(_, vote)| vote).collect();
-        reasons.extend(self.too_few());
+        reasons.extend(self.tally.too_few(self.rules.policy, self.question.name.group()));
         if reasons.is_empty() {
             Ok(Verified { question: self.question.clone(), tally: self.tally })
         } else {
@@ -221,23 +222,25 @@ impl Count<'_> {
             }
         }
     }
+}
 
+impl Tally {
     /// Every number that does not reach the group's threshold.
-    fn too_few(&self) -> Vec<Reason> {
-        let votes = &self.tally.votes;
+    pub(crate) fn too_few(&self, policy: &Policy, group: &str) -> Vec<Reason> {
+        let votes = &self.votes;
         let distinct = |fact: fn(&Vote) -> &str| {
             let values: BTreeSet<&str> = votes.iter().map(fact).filter(|value| !value.is_empty()).collect();
             values.len()
         };
-        let group = self.rules.policy.group(self.question.name.group());
+        let group = policy.group(group);
         let rules = [
             ("reproducers", votes.len(), group.reproducers),
             ("organisations", distinct(|v| &v.organisation), group.organisations),
             ("CPU vendors", distinct(|v| &v.said.host.cpu), group.cpu_vendors),
             ("engines", distinct(|v| &v.said.host.engine), group.engines),
             ("distributions", distinct(|v| &v.said.host.distribution), group.distributions),
-            ("maintainers", self.tally.maintainers.len(), group.maintainers),
-            ("reviewers", self.tally.reviewers.len(), group.reviewers),
+            ("maintainers", self.maintainers.len(), group.maintainers),
+            ("reviewers", self.reviewers.len(), group.reviewers),
         ];
         let counted = rules.map(|(what, have, need)| (what, u32::try_from(have).unwrap_or(u32::MAX), need));
         let short = counted.into_iter().filter(|(_, have, need)| have < need);

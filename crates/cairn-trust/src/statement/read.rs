@@ -168,6 +168,7 @@ fn reproduction(value: &Value) -> Result<Reproduction> {
         platform: cairn.text("platform")?.to_owned(),
         host: cairn.host()?,
         network: optional.get("network").is_ok_and(|value| *value == Value::Bool(true)),
+        twins: optional.digest("twins").ok(),
     })
 }
 

@@ -54,6 +54,7 @@ fn reproduction(r: &Reproduction) -> Value {
         ("cairn", Value::object(cairn)),
     ];
     optional.extend(r.network.then_some(("network", Value::Bool(true))));
+    optional.extend(r.twins.map(|twins| ("twins", digest(&twins))));
     let identity = Value::object([("docker-reference", r.reference.as_str().into())]);
     let image = Value::object([("docker-manifest-digest", digest(&r.image))]);
     Value::object([

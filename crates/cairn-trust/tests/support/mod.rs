@@ -62,6 +62,7 @@ pub fn question() -> Question {
 pub fn said() -> Reproduction {
     Reproduction {
         network: false,
+        twins: None,
         reference: "r.example/cairn/core/zlib:1.3".into(),
         image: Digest::of(b"image"),
         creator: "cairn".into(),

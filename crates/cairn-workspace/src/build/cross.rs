@@ -2,6 +2,7 @@
 
 use super::BuildOptions;
 use crate::Workspace;
+use cairn_build::record::BuildRecord;
 use cairn_build::{Engine, emulator, pinned};
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
@@ -28,26 +29,26 @@ impl Workspace {
         let amd64 = self.package_tree(Platform::Amd64);
         for (name, image) in missing_cross_inputs(engine, &engine.unfinished(targets)?) {
             match Platform::NATIVE {
-                Platform::Amd64 => drop(amd64.build_layers(name.as_str(), offline)?),
+                Platform::Amd64 => drop(amd64.build_one(name.as_str(), offline)?),
                 Platform::Arm64 => self.fetch_image(&format!("{CROSS}{name}"), image, offline)?,
             }
         }
         Ok(())
     }
 
-    /// The layers of the twins, if they are asked for and of use.
-    pub(super) fn twins(&self, chosen: &BuildOptions) -> Result<Vec<Digest>> {
+    /// The build of the twins, if they are asked for and of use.
+    pub(super) fn twins(&self, chosen: &BuildOptions) -> Result<Option<BuildRecord>> {
         if !chosen.twins || self.platform() == Platform::NATIVE {
-            return Ok(Vec::new());
+            return Ok(None);
         }
         let amd64 = self.package_tree(Platform::Amd64);
-        amd64.build_layers(emulator::TWINS, chosen.offline).map_err(|why| why.hint("or leave out --twins"))
+        amd64.build_one(emulator::TWINS, chosen.offline).map_err(|why| why.hint("or leave out --twins"))
     }
 
-    fn build_layers(&self, name: &str, offline: bool) -> Result<Vec<Digest>> {
+    fn build_one(&self, name: &str, offline: bool) -> Result<Option<BuildRecord>> {
         let engine = self.engine(&BuildOptions { offline, ..BuildOptions::ONLINE })?;
         let targets = [self.lookup()?.find(name)?];
         self.fetch(&engine, &targets, offline)?;
-        Ok(engine.build(&targets)?.pop().map(|built| built.record.layers.clone()).unwrap_or_default())
+        Ok(engine.build(&targets)?.pop().map(|built| built.record.clone()))
     }
 }

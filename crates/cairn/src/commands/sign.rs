@@ -101,6 +101,7 @@ fn with_session(
         signer: Signer::find(trust, person, args.ssh_key.as_deref(), now)?,
         output: &output,
         signed: &signed,
+        rebuild: &|record| workspace.build_again(record),
         gate: &gate,
         sound_inputs: Default::default(),
         now,
