@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::index::{Descriptor, Index, REFERENCE};
+use cairn_core::index::Index;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::platform::Platform;
@@ -12,12 +12,14 @@ use cairn_core::tree::Name;
 use cairn_core::url::is_url;
 use cairn_fetch::image::{document, evidence};
 use cairn_trust::gate::{Accept, Gate};
+use cairn_trust::index::Images;
 use cairn_trust::pins;
 use cairn_trust::publisher::Publisher;
 
+use crate::indexes::Documents;
 use crate::publishers::Publishers;
 use crate::settings::Settings;
-use crate::{images, verdicts};
+use crate::verdicts;
 
 pub struct Catalogue {
     /// What the names of its images begin with.
@@ -80,24 +82,22 @@ impl Catalogue {
         Err(failure.hint("name a published directory with --from or CAIRN_IMAGES"))
     }
 
-    /// Prefers the index under a tag, which serves every platform, if it holds the current image and only trusted others.
+    /// Prefers the index of a package's images, which serves every platform. It is computed here, and only
+    /// from trusted images, so all that `listing` can do is to hide it.
     fn with_indexes(mut self, from: &Publishers<'_>, listing: &Index) -> Catalogue {
-        let latest = |entry: &Descriptor| -> Option<(Name, Digest)> {
-            entry.annotation(REFERENCE)?.strip_suffix(":latest")?.parse().ok().zip(entry.digest())
-        };
-        let indexes = listing.manifests.iter().filter(|entry| entry.get("platform").is_none());
-        for (name, pin) in indexes.filter_map(latest) {
-            let inside = images::index(from, &self.image_name(&name), pin).unwrap_or_default();
-            let is_trusted = |gate: &Gate| {
-                inside
-                    .iter()
-                    .all(|(platform, image)| gate.on(*platform).verdict_on(&name, *image).is_trusted())
-            };
+        let mut listed = BTreeMap::<Name, Images>::new();
+        for entry in listing.tagged().filter(|entry| entry.tag == "latest") {
+            listed.entry(entry.name).or_default().insert(entry.platform, entry.image);
+        }
+        for (name, images) in listed.into_iter().filter(|(_, images)| images.len() > 1) {
+            let documents = Documents::of(from, &self.image_name(&name));
             if let Some((current, _)) = self.images.get_mut(&name)
-                && inside.get(&from.platform) == Some(current)
-                && self.gate.as_ref().is_none_or(is_trusted)
+                && images.get(&from.platform) == Some(current)
+                && self.gate.as_ref().is_none_or(|gate| gate.verdict_on_index(&name, &images).is_trusted())
+                && let Some(index) = documents.index_of(&name, &images)
+                && documents.images_in(index).is_some()
             {
-                *current = pin;
+                *current = index;
             }
         }
         self

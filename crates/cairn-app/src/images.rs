@@ -3,7 +3,6 @@
 //! Every document and layer is checked against the digest that names it before it is read. An image from another
 //! builder is converted to the canonical form, under the limits of a source archive.
 
-use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read, Seek};
 use std::path::Path;
@@ -15,7 +14,6 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
 use cairn_core::index::{Descriptor, Index};
 use cairn_core::json::Value;
-use cairn_core::platform::Platform;
 use cairn_core::reference::{split_tag, url};
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
@@ -53,7 +51,7 @@ pub fn fetch_permitted(from: &Publishers<'_>, permit: &Permit<'_, pins::Pin>) ->
     fetch(from, &permit.subject().name, permit.image())
 }
 
-fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
+pub(crate) fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
     if cairn_core::platform::cross_package(name).is_some() {
         return from.mirrors.clone();
     }
@@ -64,21 +62,7 @@ fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
     places
 }
 
-/// The images in the index with this digest, if it is one that has a single image for each platform. It stays in the store.
-pub fn index(from: &Publishers<'_>, name: &str, pin: Digest) -> Option<BTreeMap<Platform, Digest>> {
-    let bytes = match from.store.read_blob_small(&pin, MAX_DOCUMENT as u64) {
-        Ok(bytes) => bytes,
-        Err(_) if from.download == Download::Never => return None,
-        Err(_) => places(from, name).iter().find_map(|place| document(from.store, place, pin).ok())?,
-    };
-    let index = Index::parse(&bytes)?;
-    let images = BTreeMap::from_iter(index.images()?);
-    from.store.put_blob(&bytes).ok()?;
-    // With two images for a platform, one could be judged and the other one used.
-    if images.len() == index.manifests.len() { Some(images) } else { None }
-}
-
-fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
+pub(crate) fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
     let bytes = match RegistryClient::at(place) {
         Some(registry) => registry.manifest(&digest.to_string())?,
         None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex()))?,

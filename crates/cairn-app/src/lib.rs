@@ -14,6 +14,7 @@ pub mod catalogue;
 pub mod compose;
 pub mod context;
 pub mod images;
+pub mod indexes;
 pub mod load;
 pub mod locks;
 pub mod output;

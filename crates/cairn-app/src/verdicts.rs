@@ -9,7 +9,7 @@ use cairn_core::tree::{Name, Package};
 use cairn_trust::gate::{Accept, Gate, Permit};
 use cairn_trust::pins::{self, Pin};
 
-use crate::images;
+use crate::indexes::Documents;
 use crate::publishers::Publishers;
 use crate::settings::Settings;
 
@@ -42,7 +42,9 @@ pub fn judge<'p>(
 
 /// Asks the gate about one pin, and downloads its index if the gate needs that.
 pub(crate) fn pin(from: &Publishers<'_>, gate: &Gate, package: &Name, name: &str, digest: Digest) -> Pin {
-    gate.judge_pin(package, name, digest, || images::index(from, name, digest)?.remove(&gate.platform()))
+    gate.judge_pin(package, name, digest, || {
+        Documents::of(from, name).images_in(digest)?.remove(&gate.platform())
+    })
 }
 
 /// Asks for a permit with what the settings accept, and warns unless the image is trusted.

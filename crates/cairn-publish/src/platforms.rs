@@ -45,6 +45,15 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_pushed_index_is_the_one_that_verify_accepts() {
+        let entry = |name: &str| {
+            Descriptor::of(MANIFEST_TYPE, name.as_bytes()).with("platform", platform("linux", name))
+        };
+        let pushed = index(vec![entry("arm64"), entry("amd64")]).compact();
+        assert_eq!(cairn_trust::index::read(pushed.as_bytes()).map(|images| images.len()), Some(2));
+    }
+
+    #[test]
     fn an_attestation_goes_with_the_image_that_is_replaced() {
         let index = br#"{"manifests":[{"digest":"a","platform":{"os":"linux","architecture":"amd64"}},
             {"digest":"b","annotations":{"vnd.docker.reference.digest":"a"}}]}"#;

@@ -7,6 +7,7 @@ use cairn_core::image::{CREATED, MANIFEST_TYPE};
 use cairn_core::index::{Descriptor, INDEX_TYPE, Index, PLATFORM_REFERENCE, REFERENCE};
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
+use cairn_trust::index::of_manifests;
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -50,9 +51,7 @@ pub fn tag(
         }
         return Ok(vec![index_entry(REFERENCE, &reference, stored)]);
     }
-    let entry =
-        |stored: &&Stored| Descriptor::of(MANIFEST_TYPE, &stored.manifest).with("platform", platform(stored));
-    let index = platforms::index(images.iter().map(entry).collect()).compact().into_bytes();
+    let index = index_of(images);
     let digest = Digest::of(&index);
     directory.put(&blob_path(&digest), &index)?;
     for path in paths {
@@ -69,6 +68,12 @@ pub fn tag(
         .map(|stored| index_entry(PLATFORM_REFERENCE, &reference, stored))
         .chain([whole])
         .collect())
+}
+
+/// The index of one image for each platform.
+pub fn index_of(images: &[&Stored]) -> Vec<u8> {
+    let platform = |stored: &Stored| stored.image.config.architecture.parse().unwrap_or_default();
+    of_manifests(images.iter().map(|stored| (platform(stored), &stored.manifest)))
 }
 
 pub fn tag_list(directory: &Directory, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {

@@ -3,6 +3,7 @@
 //! `cairn verify`, the catalogue and the exported policy show a [`Verdict`]. `pull`,
 //! `--from-layout`, `publish`, `push` and a build on a pinned image need a [`Permit`].
 
+mod indexes;
 mod older;
 mod permit;
 mod platforms;

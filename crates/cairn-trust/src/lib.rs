@@ -24,6 +24,7 @@ pub mod expiry;
 pub mod freshness;
 pub mod gate;
 pub mod history;
+pub mod index;
 pub mod inputs;
 pub mod judge;
 pub mod near_miss;

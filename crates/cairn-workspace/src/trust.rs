@@ -10,7 +10,7 @@ mod verifier;
 pub use impact::Impact;
 pub use review::inputs_line;
 pub use site::SiteOptions;
-pub use verifier::Verifier;
+pub use verifier::{Judged, Verifier};
 
 use crate::{BuildOptions, Workspace};
 use cairn_app::publishers::{Download, Publishers};

@@ -1,5 +1,9 @@
 //! The gate that `verify`, `pull` and `policy export` go by. [`authority::choose`] says whose it is.
 
+mod references;
+
+pub use references::Judged;
+
 use super::SiteOptions;
 use crate::{Workspace, names};
 use cairn_app::publishers::{Download, Publishers};
@@ -22,6 +26,9 @@ pub struct Verifier<'a> {
     pub tree: Option<&'a Tree>,
     workspace: &'a Workspace,
     places: Vec<String>,
+    offline: bool,
+    /// `--from` was given.
+    has_mirror: bool,
 }
 
 impl Workspace {
@@ -64,13 +71,22 @@ impl Workspace {
         Ok(match published {
             Some(gate) => {
                 let places = if situation.gave_site { from.mirrors } else { from.known_first() };
-                Verifier { gate: gate.into_platform(self.platform()), tree: None, workspace: self, places }
+                Verifier {
+                    gate: gate.into_platform(self.platform()),
+                    tree: None,
+                    workspace: self,
+                    places,
+                    offline,
+                    has_mirror: situation.gave_site,
+                }
             }
             None => Verifier {
                 gate: self.gate_with(download)?,
                 tree: Some(self.tree()?),
                 workspace: self,
                 places: from.mirrors,
+                offline,
+                has_mirror: situation.gave_site,
             },
         })
     }
@@ -138,7 +154,9 @@ impl Verifier<'_> {
     /// Asks the gate for the current image of a package, and adds what to do about a refusal.
     pub fn permit(&self, image: &Reference, name: &Name, accept: Accept) -> Result<Permit<'_>> {
         let gate = &self.gate;
-        if let Some(pinned) = image.digest.filter(|pinned| gate.recorded().get(name) != Some(pinned)) {
+        let in_index = |digest| self.images_in(image, name, digest)?.remove(&gate.platform());
+        let pinned = image.digest.map(|digest| in_index(digest).unwrap_or(digest));
+        if let Some(pinned) = pinned.filter(|pinned| gate.recorded().get(name) != Some(pinned)) {
             return Err(Failure::new(
                 Kind::Untrusted,
                 format!("{pinned} is not the current image of {name}"),

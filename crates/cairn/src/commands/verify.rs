@@ -12,11 +12,12 @@ use cairn_core::store::Store;
 use cairn_core::text::visible_line;
 use cairn_core::tree::Name;
 use cairn_trust::authority::Purpose;
+use cairn_trust::index::Images;
 use cairn_trust::quorum::Tally;
 use cairn_trust::verdict::{Status, Verdict};
 use cairn_trust::{near_miss, subject};
 use cairn_workspace::Workspace;
-use cairn_workspace::trust::Verifier;
+use cairn_workspace::trust::{Judged, Verifier};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::IsTerminal;
@@ -32,6 +33,8 @@ const MOST_LINES: usize = 10;
 struct Answer {
     name: Name,
     image: Option<Digest>,
+    /// What is in it, if it is an index.
+    images: Images,
     definition: Option<Digest>,
     verdict: Rc<Verdict>,
     /// Whether its bytes are in the store, or why it is not trusted.
@@ -41,14 +44,15 @@ struct Answer {
 pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
     // A script reads every image's line.
     let may_abridge = std::io::stdout().is_terminal() && !output.json;
-    let mut refused = Vec::new();
+    let (mut refused, mut is_in_clone) = (Vec::new(), false);
     for images in workspace.images_by_publisher(&args.images)? {
         let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Check, args.offline)?;
+        is_in_clone |= verifier.tree.is_some();
         let wanted = wanted(&verifier, &images)?;
         let is_summary = may_abridge && !args.all && images.is_empty() && wanted.len() > MOST_IN_FULL;
         let mut answers = Vec::new();
-        for (name, pinned) in wanted {
-            let answer = answer(&verifier, workspace.store()?, name, pinned, !is_summary);
+        for judged in wanted {
+            let answer = answer(&verifier, workspace.store()?, judged, !is_summary);
             if answer.outcome.is_err() {
                 refused.push(answer.name.clone());
             }
@@ -75,8 +79,12 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
         return Ok(());
     }
     let most = if may_abridge { MOST_IN_FULL } else { usize::MAX };
-    Err(Failure::new(Kind::Untrusted, format!("not trusted: {}", abridge(&refused, most)))
-        .suggest("status    # in the team's clone, says what is due and from whom"))
+    let failure = Failure::new(Kind::Untrusted, format!("not trusted: {}", abridge(&refused, most)));
+    Err(match is_in_clone {
+        true => failure.suggest("status    # in the team's clone, says what is due and from whom"),
+        false => failure
+            .hint("verify the name alone to find the current image; if that fails too, tell the publisher"),
+    })
 }
 
 /// The images at fault come first, the worst of them before the others.
@@ -109,11 +117,10 @@ impl Answer {
 }
 
 /// What was named, or everything that has a digest; in build order.
-fn wanted(verifier: &Verifier<'_>, images: &[Reference]) -> Result<Vec<(Name, Option<Digest>)>> {
+fn wanted(verifier: &Verifier<'_>, images: &[Reference]) -> Result<Vec<Judged>> {
     let gate = &verifier.gate;
     gate.judge()?;
-    let mut asked: BTreeSet<_> =
-        images.iter().map(|image| Ok((verifier.name(image)?, image.digest))).collect::<Result<_>>()?;
+    let mut asked: Vec<_> = images.iter().map(|image| verifier.judge(image)).collect::<Result<_>>()?;
     if images.is_empty() {
         if gate.recorded().is_empty() {
             return Err(match verifier.tree {
@@ -122,26 +129,24 @@ fn wanted(verifier: &Verifier<'_>, images: &[Reference]) -> Result<Vec<(Name, Op
             });
         }
         gate.judge_all();
-        asked.extend(gate.recorded().keys().map(|name| (name.clone(), None)));
+        asked.extend(gate.recorded().keys().map(|name| verifier.judge_current(name.clone())));
     }
-    let mut asked: Vec<_> = asked.into_iter().collect();
     let places: BTreeMap<&Name, usize> =
         gate.subjects().iter().map(|subject| &subject.name).zip(0..).collect();
-    asked.sort_by_key(|(name, _)| places.get(name).copied());
+    // Of two references to one image, the one with the worse verdict stays.
+    asked.sort_by_key(|one| {
+        (places.get(&one.name).copied(), one.name.clone(), one.digest, one.verdict.is_trusted())
+    });
+    asked.dedup_by_key(|one| (one.name.clone(), one.digest));
     Ok(asked)
 }
 
-fn answer(
-    verifier: &Verifier<'_>,
-    store: &Store,
-    name: Name,
-    pinned: Option<Digest>,
-    in_full: bool,
-) -> Answer {
+fn answer(verifier: &Verifier<'_>, store: &Store, judged: Judged, in_full: bool) -> Answer {
     let gate = &verifier.gate;
-    let verdict = pinned.map_or_else(|| gate.verdict(&name), |image| gate.verdict_on(&name, image));
-    let (image, subject) = (pinned.or(gate.recorded().get(&name).copied()), gate.subject(&name));
-    let outcome = match image {
+    let Judged { name, digest: image, images, verdict } = judged;
+    let subject = gate.subject(&name);
+    let in_index = images.get(&gate.platform()).or(images.values().next()).copied();
+    let outcome = match in_index.or(image) {
         Some(image) if verdict.is_trusted() => subject::rehash(store, image).map_err(|damage| damage.causes),
         _ if !in_full => Err(verdict.reasons.clone()),
         _ => {
@@ -152,11 +157,12 @@ fn answer(
             Err(why.iter().chain(&verdict.reasons).chain(&verdict.ignored).cloned().collect())
         }
     };
-    Answer { name, image, definition: subject.map(|subject| subject.definition), verdict, outcome }
+    Answer { name, image, images, definition: subject.map(|subject| subject.definition), verdict, outcome }
 }
 
 fn show(answer: &Answer) {
     println!("{}", answer.headline());
+    answer.images.iter().for_each(|(platform, image)| println!("  {platform}: {image}"));
     match &answer.outcome {
         Ok(here) => {
             people(&answer.verdict.tally);
@@ -185,6 +191,7 @@ fn people(tally: &Tally) {
     for vote in &tally.votes {
         let host = &vote.said.host;
         let mut facts = vec![host.engine.as_str(), &host.cpu, &host.distribution];
+        facts.extend(vote.said.twins.map(|_| "--twins"));
         if vote.said.network {
             facts.push("--allow-network");
         }
@@ -214,6 +221,9 @@ fn json(answer: &Answer) -> Value {
         "trusted": answer.outcome.is_ok(),
         "verdict": answer.status().name(),
     });
+    for (platform, image) in &answer.images {
+        facts["platforms"][platform.as_str()] = json!(image);
+    }
     match &answer.outcome {
         Ok(here) => {
             facts["reproducers"] =
