@@ -3,12 +3,14 @@
 //! Pages without requests to elsewhere, readable on a phone and without scripts; two short
 //! scripts add the search and the copy buttons. The pages are in `templates/`, which escape every value.
 
+mod changes;
 mod check;
 mod front;
 mod html;
 mod package;
 mod picture;
 mod upstream;
+mod usage;
 
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
@@ -21,6 +23,7 @@ use std::rc::Rc;
 use self::front::FrontPage;
 use self::package::{FilesPage, PackagePage};
 use self::picture::Picture;
+use crate::advisories::Component;
 use crate::contents::File;
 use crate::directory::{Directory, Error};
 
@@ -33,6 +36,11 @@ pub struct Team {
     pub text: Option<String>,
     /// Where visitors clone the tree.
     pub source: Option<String>,
+    /// Where visitors get a release of cairn, and where they read how to run the images.
+    pub download: Option<String>,
+    pub manual: Option<String>,
+    /// By package: the line that starts it, in which `{image}` stands for its pinned name.
+    pub usage: BTreeMap<String, String>,
     /// By package: more words that the search finds it by.
     pub keywords: BTreeMap<String, String>,
 }
@@ -47,8 +55,10 @@ pub struct Site {
     pub team: Team,
     /// Where the directory is served; empty if it is not known.
     pub url: String,
-    /// The fingerprint of the root in force, and its policy; `None` in a tree without signers.
+    /// The fingerprint of the first root; `None` in a tree without signers.
     pub root: Option<Digest>,
+    /// Those of the roots that followed, which newer users may have been given.
+    pub later_roots: Vec<Digest>,
     pub policy: Option<Policy>,
     /// When the snapshot expires.
     pub valid_until: Option<i64>,
@@ -59,6 +69,12 @@ pub struct Site {
 impl Site {
     fn name(&self) -> &str {
         self.team.name.as_deref().unwrap_or("cairn")
+    }
+
+    /// `HOST/PATH/GROUP/NAME@sha256:…`, for all platforms if possible.
+    fn pinned(&self, entry: &Entry) -> String {
+        let place = if self.repository.is_empty() { "REGISTRY" } else { &self.repository };
+        format!("{place}/{}@{}", entry.name, entry.index.unwrap_or(entry.image))
     }
 }
 
@@ -71,6 +87,8 @@ pub struct Entry {
     pub version: String,
     pub licence: String,
     pub image: Digest,
+    /// The index under `latest`, if all of its images are current.
+    pub index: Option<Digest>,
     pub config: Config,
     /// Bytes unpacked, and on the wire.
     pub size: u64,
@@ -100,9 +118,30 @@ pub struct Version {
     pub image: Digest,
     pub version: String,
     pub tags: Vec<String>,
-    /// When a snapshot first listed it.
-    pub released: Option<i64>,
+    pub released: Option<Release>,
     pub verdict: Rc<Verdict>,
+    /// What its SBOMs list.
+    pub components: Vec<Component>,
+    /// The text that its definition digest is the hash of.
+    pub definition: Option<String>,
+}
+
+/// The first complete snapshot that listed an image.
+#[derive(Debug, Clone, Copy)]
+pub struct Release {
+    pub snapshot: i64,
+    pub time: i64,
+}
+
+impl Version {
+    pub fn is_latest(&self) -> bool {
+        self.tags.iter().any(|tag| tag == "latest")
+    }
+
+    /// Greater for a newer image.
+    fn rank(&self) -> (bool, Option<i64>) {
+        (self.is_latest(), self.released.map(|release| release.snapshot))
+    }
 }
 
 /// The packages that have a page.

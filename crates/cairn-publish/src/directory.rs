@@ -190,6 +190,7 @@ fn is_temporary(dir: &str, name: &str) -> bool {
             ".html",
             "style.css",
             ".js",
+            "package-names.tsv",
             "oci-layout",
             "Containerfile.txt",
             "evidence.gz",

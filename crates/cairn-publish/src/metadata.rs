@@ -122,6 +122,7 @@ impl Metadata {
             version: label(stored, "version"),
             licence: label(stored, "licenses"),
             image: stored.image.manifest,
+            index: None,
             config: stored.image.config.clone(),
             size: stored.size,
             packed: stored.packed,

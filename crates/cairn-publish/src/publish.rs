@@ -5,7 +5,7 @@ mod state;
 
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
-use crate::catalogue::{self, Entry, Site, Version};
+use crate::catalogue::{self, Entry, Release, Site, Version};
 use crate::directory::{Directory, Error};
 use crate::evidence;
 use crate::inventory::{self, Holdings};
@@ -22,6 +22,7 @@ use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
 use cairn_trust::collect;
 use cairn_trust::gate::Gate;
+use cairn_trust::inputs;
 use cairn_trust::verdict::Status;
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
@@ -168,6 +169,7 @@ impl Run<'_> {
         advisories::write(directory, &self.site.repository, day, &self.scanned)?;
         self.site.has_vex = directory.path("vex.json").exists();
         catalogue::write(directory, &self.site, &self.entries)?;
+        site::copy_names(request.root, directory)?;
         registry::top(directory, self.index)?;
         directory.sync()?;
         Ok(self.summary)
@@ -211,6 +213,11 @@ impl Run<'_> {
         }
         let versions = std::mem::take(&mut self.versions);
         if let Some(entry) = self.entries.last_mut().filter(|entry| entry.name == *name) {
+            let is_current =
+                |one: &&Version| matches!(one.verdict.status(), Status::Trusted | Status::Unsigned);
+            let current = versions.iter().filter(|one| one.is_latest()).filter(is_current);
+            let images: Vec<_> = current.map(|one| &whole[&one.image]).collect();
+            entry.index = (images.len() > 1).then(|| Digest::of(&registry::index_of(&images)));
             entry.versions = versions;
         }
         holdings
@@ -252,6 +259,7 @@ impl Run<'_> {
         }
         directory.sync()?;
 
+        let text = |definition| inputs::text(&self.request.gate.judge().ok()?.trust.evidence, &definition);
         self.versions.push(Version {
             image,
             version: metadata::label(stored, "version"),
@@ -259,6 +267,8 @@ impl Run<'_> {
             platform: format!("{}/{}", stored.image.config.os, stored.image.config.architecture),
             released: self.released(name, image),
             verdict: verdict.clone(),
+            components: metadata.components(),
+            definition: metadata.definition.and_then(text),
         });
         if is_latest {
             directory.put(&format!("{name}/image.json"), document.as_bytes())?;
@@ -270,14 +280,13 @@ impl Run<'_> {
         Ok(())
     }
 
-    /// When the first complete snapshot with this image was made.
-    fn released(&self, name: &Name, image: Digest) -> Option<i64> {
+    fn released(&self, name: &Name, image: Digest) -> Option<Release> {
         let mut snapshots = self.request.gate.judge().ok()?.history().ok()?.snapshots();
         snapshots
             .find(|snapshot| {
                 snapshot.entries.iter().any(|entry| entry.image == image && entry.name == name.as_str())
             })
-            .map(|snapshot| snapshot.created)
+            .map(|snapshot| Release { snapshot: snapshot.number, time: snapshot.created })
     }
 
     /// What the directory knows of an image, brought up to date from its layers and the tree.

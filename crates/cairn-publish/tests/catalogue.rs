@@ -21,6 +21,7 @@ fn entry(text: &str, needs: &[&str]) -> Entry {
         version: "1.3.1".to_owned(),
         licence: "MIT".to_owned(),
         image: Digest::of(text.as_bytes()),
+        index: None,
         config: Config::scratch("amd64"),
         size: 20_738_560,
         packed: 6_178_782,
@@ -75,7 +76,7 @@ fn every_link_leads_to_a_page_and_nothing_is_asked_of_another_host() {
             !link.starts_with("data:") && !link.starts_with('#') && *link != "https://example.org/"
         }) {
             assert!(!link.contains("://") && !link.starts_with('/'), "{}: {link}", page.display());
-            let mut target = page.parent().expect("a directory").join(link);
+            let mut target = page.parent().expect("a directory").join(link.split('#').next().unwrap_or(link));
             if target.is_dir() {
                 target.push("index.html");
             }

@@ -1,21 +1,13 @@
-//! The lines that a visitor pastes: to use an image, and to check it.
+//! The lines that a visitor pastes to check an image.
 
 use super::{Entry, Site};
 use cairn_core::text::quote;
 
-/// `HOST/PATH/GROUP/NAME@sha256:…`
-fn pinned(site: &Site, entry: &Entry) -> String {
-    let place = if site.repository.is_empty() { "REGISTRY" } else { &site.repository };
-    format!("{place}/{}@{}", entry.name, entry.image)
-}
-
-/// How to use exactly this image. Nothing for one that must not be used.
-pub fn usage(site: &Site, entry: &Entry) -> Option<String> {
-    match entry.name.group() {
-        _ if entry.verdict.status().is_rejected() => None,
-        "pallet" => Some(format!("docker run --rm -it {}", pinned(site, entry))),
-        _ => Some(format!("COPY --from={} . /", pinned(site, entry))),
-    }
+/// How to compile cairn itself from the team's tree.
+pub fn compile(site: &Site) -> String {
+    let clone =
+        site.team.source.as_ref().map(|source| format!("git clone {} tree && cd tree &&\n  ", quote(source)));
+    format!("{}cargo install --locked --path crates/cairn", clone.unwrap_or_default())
 }
 
 /// How to build it from source.
@@ -42,11 +34,11 @@ pub enum Verification {
 
 pub fn verification(site: &Site, entry: &Entry) -> Verification {
     let Some(root) = site.root else { return Verification::Unsigned };
-    let (image, name) = (pinned(site, entry), &entry.name);
+    let (image, name) = (site.pinned(entry), &entry.name);
     if site.url.is_empty() {
         return Verification::InDirectory(format!(
             "cairn verify {name}@{} --from . --root {root}",
-            entry.image
+            entry.index.unwrap_or(entry.image)
         ));
     }
     let from = format!("--from {} --root {root}", site.url);

@@ -1,6 +1,6 @@
 //! The front page: how to get an image, and all of them.
 
-use super::{Entry, Site, check, html};
+use super::{Entry, Site, check, html, usage};
 use askama::Template;
 use cairn_core::date;
 use cairn_core::url::is_http;
@@ -81,10 +81,8 @@ impl FrontPage<'_> {
 
     fn example(&self) -> Option<String> {
         let named = |name: &str| self.entries.iter().find(|entry| entry.name.as_str() == name);
-        check::usage(
-            self.site,
-            named("pallet/python").or_else(|| named("core/busybox")).or(self.entries.first())?,
-        )
+        let entry = named("pallet/python").or_else(|| named("core/busybox")).or(self.entries.first())?;
+        Some(usage::of(self.site, entry)?.line)
     }
 
     fn trusted(&self) -> usize {

@@ -2,7 +2,7 @@
 
 use super::check::{self, Verification};
 use super::picture::{self, Picture};
-use super::{Entry, File, Site, Version, html};
+use super::{Entry, File, Site, Version, changes, html, usage};
 use crate::directory::{blob_path, source_path};
 use askama::Template;
 use cairn_core::date;
@@ -33,12 +33,21 @@ impl FilesPage<'_> {
 impl PackagePage<'_> {
     const HOME: &'static str = "../../";
 
-    /// The page's own image, and then the others from the newest on.
+    /// The images under `latest`, and then the others from the newest on.
     fn history(&self) -> Vec<&Version> {
         let mut versions = Vec::from_iter(&self.entry.versions);
+        versions.sort_by_key(|version| (std::cmp::Reverse(version.rank()), &version.platform));
         versions
-            .sort_by_key(|version| std::cmp::Reverse((version.image == self.entry.image, version.released)));
-        versions
+    }
+
+    /// The platforms that the lines on the page work on.
+    fn platforms(&self) -> String {
+        let is_pinned =
+            |one: &&Version| one.image == self.entry.image || self.entry.index.is_some() && one.is_latest();
+        let mut names =
+            Vec::from_iter(self.entry.versions.iter().filter(is_pinned).map(|one| one.platform.as_str()));
+        names.sort_unstable();
+        names.join(" and ")
     }
 
     /// A CSS class and a sentence.

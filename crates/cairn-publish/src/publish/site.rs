@@ -2,12 +2,16 @@
 
 use super::Request;
 use crate::catalogue::{Site, Team};
+use crate::directory::{Directory, Error};
 use crate::repository::Repository;
+use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::{decode, redact};
 use cairn_core::url::is_http;
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
+use cairn_trust::directory::{Trust, root_file};
+use cairn_trust::envelope::MAX_FILE;
 use std::path::Path;
 
 pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Result<Site> {
@@ -16,16 +20,41 @@ pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Resul
     // An address for SSH is of no use to visitors.
     let origin = || from_history(request.root, &["config", "remote.origin.url"]).filter(|url| is_http(url));
     team.source = team.source.or_else(origin).map(|url| redact(&url));
+    for link in [&mut team.download, &mut team.manual].into_iter().flatten() {
+        *link = redact(link);
+        if !is_http(link) {
+            return Err(Failure::failed(format!("catalogue.toml: {link} is not an HTTP or HTTPS address")));
+        }
+    }
+    let mut roots = judge.into_iter().flat_map(|judge| fingerprints(&judge.trust));
     Ok(Site {
         team,
         repository: repository.map(|repository| repository.place.clone()).unwrap_or_default(),
         url: repository.map(Repository::site).unwrap_or_default(),
         state: from_history(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),
-        root: judge.map(|judge| judge.trust.known.digest),
+        root: roots.next(),
+        later_roots: roots.collect(),
         policy: judge.map(|judge| judge.trust.policy.clone()),
         valid_until: judge.and_then(|judge| Some(judge.snapshot().ok()?.expires)),
         ..Site::default()
     })
+}
+
+/// Every fingerprint that leads to the root in force, from the oldest on.
+fn fingerprints(trust: &Trust) -> impl Iterator<Item = Digest> {
+    let earlier =
+        (1..trust.root.version).flat_map(|version| trust.evidence.read(&root_file(version), MAX_FILE));
+    earlier.map(|bytes| Digest::of(&bytes)).chain([trust.known.digest])
+}
+
+/// Publishes the table by which `cairn pin` translates other systems' package names, if the tree has one.
+pub fn copy_names(root: &Path, directory: &Directory) -> std::result::Result<(), Error> {
+    const FILE: &str = "package-names.tsv";
+    // A link could publish any file of this machine.
+    if root.join(FILE).symlink_metadata().is_ok_and(|meta| meta.is_file()) {
+        directory.put(FILE, &std::fs::read(root.join(FILE)).map_err(Error::Read)?)?;
+    }
+    Ok(())
 }
 
 /// When the tree's last commit was made, in UTC.
