@@ -9,6 +9,7 @@ use cairn_trust::bundle::Bundle;
 use cairn_trust::collect;
 use cairn_trust::directory::{Evidence, root_file};
 use cairn_trust::gate::Gate;
+use cairn_trust::index::Manifests;
 use cairn_trust::judge::Judge;
 use flate2::Compression;
 use flate2::read::{GzDecoder, GzEncoder};
@@ -31,6 +32,7 @@ impl Update {
         mut new: Bundle,
         judge: &Judge,
         place: &str,
+        manifests: Manifests<'_>,
         report: &dyn Report,
     ) -> Result<Update, Failure> {
         let old = published(directory).unwrap_or_default();
@@ -50,10 +52,11 @@ impl Update {
         let client = Judge::open(&Evidence::Bundle(new.clone()), Some(judge.trust.known), seen, judge.now)
             .map_err(|error| Failure::from(&error))?;
         let mirrors = if place.is_empty() { Vec::new() } else { vec![place.to_owned()] };
-        let podman_policy = export::podman_policy(&Gate::published(client), &mirrors).unwrap_or_else(|why| {
-            report.note(&format!("no policy.json for podman: {}", why.line()));
-            None
-        });
+        let podman_policy = export::podman_policy(&Gate::published(client), &mirrors, manifests)
+            .unwrap_or_else(|why| {
+                report.note(&format!("no policy.json for podman: {}", why.line()));
+                None
+            });
         Ok(Update { old, new, podman_policy })
     }
 

@@ -6,7 +6,7 @@ mod state;
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
 use crate::catalogue::{self, Entry, Release, Site, Version};
-use crate::directory::{Directory, Error};
+use crate::directory::{Directory, Error, blob_path};
 use crate::evidence;
 use crate::inventory::{self, Holdings};
 use crate::metadata::{self, Metadata};
@@ -15,6 +15,7 @@ use crate::repository::Repository;
 use crate::{contents, referrer, registry};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, doing};
+use cairn_core::image::MAX_DOCUMENT;
 use cairn_core::index::Descriptor;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
@@ -75,12 +76,17 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     let judge = request.gate.judge().ok();
     state.repository =
         request.repository.clone().or(state.repository).or_else(|| Repository::signed(&judge?.trust.policy));
+    let manifests = |_: &Name, image: Digest| {
+        let stored = request.store.read_blob_small(&image, MAX_DOCUMENT as u64).ok();
+        stored.or_else(|| std::fs::read(directory.path(&blob_path(&image))).ok())
+    };
     let prepare = |judge| {
         evidence::Update::prepare(
             &directory,
             collect::bundle(request.gate)?,
             judge,
             &state.place(),
+            &manifests,
             request.report,
         )
     };

@@ -3,6 +3,7 @@
 //! ```text
 //! containers   policy.json, policy-with-keys.json, keyrings/,
 //!              registries.d/, lookaside/                            podman, skopeo
+//! kubernetes   kubernetes.json: the admitted digests                Kubernetes
 //! sqv          sqv/: the snapshot, detached signatures, keyrings    sqv, gpgv
 //! in_toto      in-toto/GROUP-NAME/: a layout and links              in-toto-verify
 //! ssh          allowed_signers                                      ssh-keygen
@@ -13,27 +14,29 @@
 //! If fewer than k signed, the others are at least n − k + 1, and the set made of them
 //! fails. A person's keys are always in one set together, so two keys are not two people.
 //!
-//! The rest of the rule they cannot be told. So each image is judged here, too, and what
-//! cairn refuses is refused by name, or what would vouch for it is left out: nobody accepts
-//! more than cairn does at that moment.
+//! They cannot be told the rest of the rule. So each image is judged here, and the policies list the
+//! result ([`admitted`]), or leave out what would vouch for a refused image.
 
+mod admitted;
 mod containers;
 mod in_toto;
+mod kubernetes;
 mod sqv;
 mod ssh;
 mod stale;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::layout;
 use cairn_core::report::Report;
 use cairn_core::tree::Name;
 use cairn_trust::directory::Trust;
 use cairn_trust::gate::Gate;
+use cairn_trust::index::Manifests;
 use cairn_trust::judge::Judge;
 use cairn_trust::people::{Key, KeyKind, Person, Role};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Verdict;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
@@ -44,12 +47,14 @@ const MAX_SETS: usize = 1000;
 /// So many refused packages are named one by one.
 const MAX_NOTES: usize = 10;
 
-/// An image that a registry may hold votes for, current or not.
-struct Version {
-    name: Name,
-    tag: String,
-    image: Digest,
-    verdict: Rc<Verdict>,
+/// What the caller chooses and supplies.
+pub struct Request<'a> {
+    /// Registries that have the images under another name.
+    pub mirrors: &'a [String],
+    /// podman gets no rule for a tag or a group.
+    pub digests_only: bool,
+    /// Indexes are computed from these.
+    pub manifests: Manifests<'a>,
 }
 
 /// What is exported, and where to.
@@ -60,35 +65,37 @@ pub struct Export<'a> {
     /// Packages with a recorded image, and the verdict on it.
     subjects: Vec<(&'a Subject, Rc<Verdict>)>,
     gate: &'a Gate,
-    versions: Vec<Version>,
+    packages: BTreeMap<Name, admitted::Package>,
     /// Absolute: clients are told paths below it.
     dir: PathBuf,
-    /// Registries that have the images under another name.
-    mirrors: &'a [String],
+    request: &'a Request<'a>,
     output: &'a dyn Report,
 }
 
 /// Writes the files of all clients into `dir`.
-pub fn run(gate: &Gate, dir: &Path, mirrors: &[String], output: &dyn Report) -> Result<()> {
+pub fn run(gate: &Gate, dir: &Path, request: &Request<'_>, output: &dyn Report) -> Result<()> {
     gate.judge()?;
     fs::create_dir_all(dir).map_err(doing(format!("make {}", dir.display())))?;
     let dir = dir.canonicalize().map_err(doing(format!("open {}", dir.display())))?;
-    let export = Export::new(gate, dir, mirrors, output)?;
+    let export = Export::new(gate, dir, request, output)?;
     stale::remove(&export.dir)?;
+    kubernetes::write(&export)?;
     let signatures = containers::write(&export)?;
     ssh::write(&export)?;
     sqv::write(&export)?;
     let links = in_toto::write(&export)?;
     output.note(&format!(
-        "{}: policy.json, registries.d, keyrings, allowed_signers, sqv, in-toto; {signatures} signatures, {links} links",
+        "{}: policy.json, registries.d, keyrings, allowed_signers, sqv, in-toto, kubernetes.json; \
+         {signatures} signatures, {links} links",
         export.dir.display()
     ));
     Ok(())
 }
 
 /// The text of `policy-with-keys.json`; `None` if podman could accept no image by it.
-pub fn podman_policy(gate: &Gate, mirrors: &[String]) -> Result<Option<String>> {
-    let export = Export::new(gate, PathBuf::new(), mirrors, &|_: &str| {})?;
+pub fn podman_policy(gate: &Gate, mirrors: &[String], manifests: Manifests<'_>) -> Result<Option<String>> {
+    let request = Request { mirrors, digests_only: false, manifests };
+    let export = Export::new(gate, PathBuf::new(), &request, &|_: &str| {})?;
     Ok(Some(containers::self_contained(&export)?).filter(|policy| policy.contains("\"signedBy\"")))
 }
 
@@ -96,7 +103,7 @@ impl<'a> Export<'a> {
     fn new(
         gate: &'a Gate,
         dir: PathBuf,
-        mirrors: &'a [String],
+        request: &'a Request<'a>,
         output: &'a dyn Report,
     ) -> Result<Export<'a>> {
         let judge = gate.judge()?;
@@ -112,17 +119,25 @@ impl<'a> Export<'a> {
         if refused.len() > MAX_NOTES {
             output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
         }
-        let mut versions = Vec::new();
-        let known: Vec<_> = gate.platforms().map(Gate::known_images).collect::<Result<_>>()?;
-        for (name, version, image) in known.into_iter().flatten() {
-            let verdict = gate.verdict_anywhere(&name, image);
-            if verdict.status().is_rejected() {
-                output.note(&format!("{name}@{image}: rejected as {}", verdict.status().name()));
+        let packages = admitted::packages(gate, request.manifests, output)?;
+        for (name, package) in &packages {
+            for version in package.refused().filter(|version| version.status.is_rejected()) {
+                output.note(&format!("{name}@{}: rejected as {}", version.image, version.status.name()));
             }
-            versions.push(Version { name, tag: layout::tag(&version), image, verdict });
         }
         let trust = &judge.trust;
-        Ok(Export { trust, judge, now: judge.now, gate, versions, subjects, dir, mirrors, output })
+        Ok(Export { trust, judge, now: judge.now, gate, packages, subjects, dir, request, output })
+    }
+
+    /// The name that the votes are for, and then each mirror.
+    fn places(&self) -> Result<Vec<&'a str>> {
+        let signed = containers::plain(&self.trust.policy.repository, "trust/policy.toml: repository")?;
+        // The clients refuse a policy that names a place twice.
+        let mirrors: BTreeSet<&String> =
+            self.request.mirrors.iter().filter(|mirror| *mirror != signed).collect();
+        std::iter::once(Ok(signed))
+            .chain(mirrors.into_iter().map(|mirror| containers::plain(mirror, "--mirror")))
+            .collect()
     }
 
     /// All OpenPGP keys of these people: keyrings are plain concatenations.

@@ -166,8 +166,7 @@ class History:
         self.world.export_policy()
         self.check_tags()
         for image in self.published:
-            newest = self.model.recorded.get(image.name)
-            may = self.model.verdict(image) != "no" and self.model.verdict(newest) == "trusted"
+            may = self.model.verdict(image) != "no"
             assert memo.skopeo_takes(self.world, image.name, image.digest) == may, f"skopeo and {image}"
 
     def play(self) -> None:

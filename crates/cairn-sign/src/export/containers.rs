@@ -1,15 +1,21 @@
 //! For podman and skopeo: `policy.json`, keyrings, `registries.d`, a lookaside.
 //!
 //! They know "signed by any key of this keyring", and that every requirement of a list
-//! must hold; [`super::sets`] says k of n people with that. An image that cairn refuses is
-//! rejected by its name, tag or digest, which go before the rule for its group.
+//! must hold; [`super::sets`] says k of n people with that. The narrowest scope decides:
+//!
+//! ```text
+//! NAME@DIGEST   votes, if cairn accepts that image or index
+//! NAME:TAG      votes that name the version which belongs under this tag
+//! NAME          rejected
+//! GROUP         votes; this is reached only by packages that are newer than the export
+//! ```
 
-use super::{Export, Version, indented, voters};
+use super::admitted::{Package, Version};
+use super::{Export, indented, voters};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_trust::people::Person;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
@@ -18,8 +24,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 
-/// Where images are, and how their names become the signed ones.
-type Namespace<'a> = (&'a str, Value);
+/// What is required in one scope.
+enum Rule {
+    Reject,
+    /// A signature by a key of each keyring, for this package.
+    Votes(Vec<Keys>),
+    /// The same for exactly this `NAME:TAG`.
+    VotesFor(Vec<Keys>, String),
+}
 
 /// A keyring in the policy's words: the member that has it, and a path or the keys themselves.
 type Keys = (&'static str, String);
@@ -27,14 +39,14 @@ type Keys = (&'static str, String);
 /// Writes all of it; gives the number of signatures in the lookaside.
 pub fn write(export: &Export<'_>) -> Result<usize> {
     let dir = &export.dir;
-    let places = places(export)?;
+    let places = export.places()?;
     let groups = groups(export);
     for group in groups.into_iter().filter(|group| !is_expressible(export, group)) {
         export.output.note(&format!(
             "podman and skopeo will reject new images of {group}: too few reproducers have OpenPGP keys"
         ));
     }
-    let with_files = policy(export, &places, &|set| {
+    let with_files = policy(export, &|set| {
         let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
         write_whole(&path, &export.keyring(set)?)?;
         Ok(("keyPath", path.to_string_lossy().into_owned()))
@@ -43,21 +55,20 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     // For other machines, which have no keyrings/.
     write_whole(&dir.join("policy-with-keys.json"), self_contained(export)?.as_bytes())?;
     let mut registries = "docker:\n".to_owned();
-    for (place, _) in &places {
+    for place in &places {
         registries += &format!("  {place}:\n    lookaside: file://{}/lookaside\n", url(dir));
     }
     write_whole(&dir.join("registries.d/cairn.yaml"), registries.as_bytes())?;
     // The clients leave the registry's host out of the path.
     let paths: BTreeSet<&str> =
-        places.iter().map(|(place, _)| place.split_once('/').map_or("", |(_, path)| path)).collect();
+        places.iter().map(|place| place.split_once('/').map_or("", |(_, path)| path)).collect();
     let mut signatures = 0;
-    for version in &export.versions {
-        // A recorded image that is not trusted is rejected by name, whatever votes it has.
-        if version.verdict.status().keeps_votes()
-            || export.gate.on(Platform::Amd64).recorded().get(&version.name) == Some(&version.image)
-        {
-            signatures += write_lookaside(dir, version, &paths)?;
+    for (name, package) in &export.packages {
+        // A current image that is not trusted is rejected by the policy, whatever votes it has.
+        for version in package.versions.iter().filter(|one| one.status.keeps_votes() || one.is_current) {
+            signatures += write_lookaside(dir, name, version, &paths)?;
         }
+        warn_of_lookalikes(export, name, package);
     }
     Ok(signatures)
 }
@@ -65,57 +76,103 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
 /// The policy with the keys inside.
 pub fn self_contained(export: &Export<'_>) -> Result<String> {
     let keys = |set: &[&Person]| Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?)));
-    Ok(indented(&policy(export, &places(export)?, &keys)?))
+    Ok(indented(&policy(export, &keys)?))
 }
 
-fn places<'a>(export: &Export<'a>) -> Result<Vec<Namespace<'a>>> {
-    let signed = plain(&export.trust.policy.repository, "trust/policy.toml: repository")?;
-    let mut places = vec![(signed, json!({"type": "matchRepository"}))];
-    // The clients refuse a policy that names a place twice.
-    let mirrors: BTreeSet<&str> = export.mirrors.iter().map(String::as_str).collect();
-    for mirror in mirrors.into_iter().filter(|mirror| *mirror != signed) {
-        let identity = json!({"type": "remapIdentity", "prefix": mirror, "signedPrefix": signed});
-        places.push((plain(mirror, "--mirror")?, identity));
-    }
-    Ok(places)
-}
-
-/// What clients may accept from these places; `keys` gives a keyring in the policy's words.
-fn policy(
-    export: &Export<'_>,
-    places: &[Namespace<'_>],
-    keys: &dyn Fn(&[&Person]) -> Result<Keys>,
-) -> Result<Value> {
-    let groups = groups(export);
-    let mut rejected = rejected(export);
-    let mut accepted = Vec::new();
-    for group in groups {
+/// What clients may accept; `keys` gives a keyring in the policy's words.
+fn policy(export: &Export<'_>, keys: &dyn Fn(&[&Person]) -> Result<Keys>) -> Result<Value> {
+    let (mut rules, mut quorums) = (BTreeMap::new(), BTreeMap::new());
+    for group in groups(export) {
         if is_expressible(export, group) {
-            accepted.push((group.to_owned(), requirements(export, group, keys)?));
-        } else {
-            rejected.insert(group.to_owned());
+            quorums.insert(group, requirements(export, group, keys)?);
+        }
+        let quorum = quorums.get(group).filter(|_| !export.request.digests_only);
+        rules.insert(group.to_owned(), quorum.cloned().map_or(Rule::Reject, Rule::Votes));
+    }
+    for (name, package) in &export.packages {
+        rules.extend(package_rules(export, name, package, quorums.get(name.group()))?);
+    }
+    let (places, mut scopes) = (export.places()?, serde_json::Map::new());
+    for (scope, rule) in &rules {
+        scopes.extend(places.iter().map(|place| (format!("{place}/{scope}"), rule.at(place, places[0]))));
+    }
+    Ok(json!({"default": [{"type": "reject"}], "transports": {"docker": scopes}}))
+}
+
+/// The rules for one name, by scope. `quorum` is that of its group, if podman can check it.
+fn package_rules(
+    export: &Export<'_>,
+    name: &Name,
+    package: &Package,
+    quorum: Option<&Vec<Keys>>,
+) -> Result<BTreeMap<String, Rule>> {
+    let mut rules = BTreeMap::from([(name.to_string(), Rule::Reject)]);
+    // The first rule covers these. They are spelled out for people who merge an export into an earlier one.
+    for Version { tag, image, .. } in package.refused() {
+        rules.extend([format!("{name}@{image}"), format!("{name}:{tag}")].map(|scope| (scope, Rule::Reject)));
+    }
+    for version in checkable(export, name, package) {
+        let keys = with_retired_keys(export, name, version)?.or_else(|| quorum.cloned());
+        rules.extend(keys.map(|keys| (format!("{name}@{}", version.image), Rule::Votes(keys))));
+    }
+    if let Some(quorum) = quorum.filter(|_| checkable(export, name, package).next().is_some()) {
+        for index in &package.indexes {
+            rules.insert(format!("{name}@{index}"), Rule::Votes(quorum.clone()));
+        }
+        for (tag, signed) in package.tags().into_iter().filter(|_| !export.request.digests_only) {
+            rules.insert(format!("{name}:{tag}"), Rule::VotesFor(quorum.clone(), format!("{name}:{signed}")));
         }
     }
-    accepted.extend(with_retired_keys(export, &rejected)?);
-    let mut scopes = serde_json::Map::new();
-    for (scope, keys) in accepted {
-        for (place, identity) in places {
-            let signed = |(member, keys): &Keys| {
-                json!({
-                    "type": "signedBy",
-                    "keyType": "GPGKeys",
-                    *member: keys,
-                    "signedIdentity": identity,
-                })
-            };
-            scopes.insert(format!("{place}/{scope}"), keys.iter().map(signed).collect());
-        }
+    Ok(rules)
+}
+
+/// The admitted images that have enough votes in the form that podman reads.
+fn checkable<'a>(
+    export: &Export<'_>,
+    name: &Name,
+    package: &'a Package,
+) -> impl Iterator<Item = &'a Version> {
+    let need = export.trust.policy.group(name.group()).reproducers as usize;
+    package.admitted().filter(move |version| version.verdict.votes.len() >= need)
+}
+
+fn warn_of_lookalikes(export: &Export<'_>, name: &Name, package: &Package) {
+    if export.request.digests_only || checkable(export, name, package).next().is_none() {
+        return;
     }
-    let reject = json!([{"type": "reject"}]);
-    for scope in rejected {
-        scopes.extend(places.iter().map(|(place, _)| (format!("{place}/{scope}"), reject.clone())));
+    if let Some(refused) = package.tags().into_values().find_map(|tag| package.lookalikes(tag).next()) {
+        export.output.warn(&format!(
+            "by tag, podman cannot tell {name}:{} from a {} image of the same version; \
+             pull by digest, which --digests-only enforces",
+            refused.tag,
+            refused.status.name()
+        ));
     }
-    Ok(json!({"default": reject, "transports": {"docker": scopes}}))
+}
+
+impl Rule {
+    /// The requirements at `place`, for images whose votes name the repository `signed`.
+    fn at(&self, place: &str, signed: &str) -> Value {
+        let (keyrings, identity) = match self {
+            Rule::Reject => return json!([{"type": "reject"}]),
+            Rule::Votes(keys) if place == signed => (keys, json!({"type": "matchRepository"})),
+            Rule::Votes(keys) => {
+                (keys, json!({"type": "remapIdentity", "prefix": place, "signedPrefix": signed}))
+            }
+            Rule::VotesFor(keys, image) => {
+                (keys, json!({"type": "exactReference", "dockerReference": format!("{signed}/{image}")}))
+            }
+        };
+        let signed_by = |(member, keys): &Keys| {
+            json!({
+                "type": "signedBy",
+                "keyType": "GPGKeys",
+                *member: keys,
+                "signedIdentity": identity,
+            })
+        };
+        keyrings.iter().map(signed_by).collect()
+    }
 }
 
 fn groups<'a>(export: &Export<'a>) -> BTreeSet<&'a str> {
@@ -135,59 +192,20 @@ fn is_expressible(export: &Export<'_>, group: &str) -> bool {
 
 /// A retired key is in no keyring, because podman would accept whatever it signs later. An image that needs
 /// such a vote gets a rule for its digest alone, which names the keys that voted.
-fn with_retired_keys(
-    export: &Export<'_>,
-    rejected: &BTreeSet<String>,
-) -> Result<BTreeMap<String, Vec<Keys>>> {
-    let mut rules = BTreeMap::new();
-    for Version { name, image, verdict, .. } in &export.versions {
-        let need = export.trust.policy.group(name.group()).reproducers as usize;
-        let mut voted: Vec<_> =
-            verdict.vote_keys.iter().filter_map(|key| export.trust.people.owner(key)).collect();
-        voted.sort_by_key(|(_, key)| key.revoked.is_some());
-        let needs_retired = voted.get(need - 1).is_some_and(|(_, key)| key.revoked.is_some());
-        if needs_retired && verdict.status().keeps_votes() && !rejected.contains(name.as_str()) {
-            let keys = voted[..need].iter().map(|key| {
-                Ok(("keyData", BASE64_STANDARD.encode(export.certificates(std::iter::once(*key))?)))
-            });
-            rules.insert(format!("{name}@{image}"), keys.collect::<Result<_>>()?);
-        }
+fn with_retired_keys(export: &Export<'_>, name: &Name, version: &Version) -> Result<Option<Vec<Keys>>> {
+    let mut voted: Vec<_> =
+        version.verdict.vote_keys.iter().filter_map(|key| export.trust.people.owner(key)).collect();
+    voted.sort_by_key(|(_, key)| key.revoked.is_some());
+    voted.truncate(export.trust.policy.group(name.group()).reproducers as usize);
+    if voted.iter().all(|(_, key)| key.revoked.is_none()) {
+        return Ok(None);
     }
-    Ok(rules)
-}
-
-/// `NAME`, `NAME:TAG` and `NAME@DIGEST` of all that clients must not accept.
-fn rejected(export: &Export<'_>) -> BTreeSet<String> {
-    let names = export.gate.recorded().keys().chain(export.versions.iter().map(|version| &version.name));
-    // A rule cannot tell platforms apart. An arm64 image that only lacks votes fails by itself; any other fault
-    // closes the name for both.
-    let [amd64, arm64] = Platform::ALL.map(|platform| export.gate.on(platform));
-    let has_enough_votes = |name: &Name| {
-        arm64.verdict(name).votes.len() >= export.trust.policy.group(name.group()).reproducers as usize
-    };
-    let refused = names.filter(|name| {
-        let first = if amd64.recorded().contains_key(name) || amd64.verdict(name).status().is_rejected() {
-            amd64
-        } else {
-            arm64
-        };
-        !first.verdict(name).is_trusted() || !arm64.verdict(name).is_trusted() && has_enough_votes(name)
-    });
-    let mut scopes: BTreeSet<String> = refused.map(ToString::to_string).collect();
-    let (good, bad): (Vec<&Version>, Vec<&Version>) =
-        export.versions.iter().partition(|version| version.verdict.status().keeps_votes());
-    let good_tags: BTreeSet<_> = good.iter().map(|version| (&version.name, &version.tag)).collect();
-    for Version { name, tag, image, .. } in bad {
-        scopes.insert(format!("{name}@{image}"));
-        if tag != "latest" && !good_tags.contains(&(name, tag)) {
-            scopes.insert(format!("{name}:{tag}"));
-        }
-    }
-    scopes
+    let keys = |key| Ok(("keyData", BASE64_STANDARD.encode(export.certificates(std::iter::once(key))?)));
+    voted.into_iter().map(keys).collect::<Result<_>>().map(Some)
 }
 
 /// A repository, if it is an image's name: it becomes a path and a line of YAML.
-fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
+pub fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
     let letter = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'-' | b'_' | b':');
     let part = |p: &str| !p.is_empty() && p.bytes().all(letter) && !p.bytes().all(|b| b == b'.');
     match repository.split('/').all(part) {
@@ -225,11 +243,10 @@ fn requirements(
 /// `REPOSITORY@sha256=HEX/signature-N`, without gaps and only of people who vote: a gap
 /// or a file that is no signature makes the clients refuse the image. One signature for
 /// each person is enough for them.
-fn write_lookaside(dir: &Path, version: &Version, paths: &BTreeSet<&str>) -> Result<usize> {
+fn write_lookaside(dir: &Path, name: &Name, version: &Version, paths: &BTreeSet<&str>) -> Result<usize> {
     let votes = &version.verdict.votes;
     for path in paths {
-        let target =
-            dir.join("lookaside").join(path).join(format!("{}@sha256={}", version.name, version.image.hex()));
+        let target = dir.join("lookaside").join(path).join(format!("{name}@sha256={}", version.image.hex()));
         for (index, vote) in votes.iter().enumerate() {
             write_whole(&target.join(format!("signature-{}", index + 1)), vote)?;
         }

@@ -209,6 +209,9 @@ pub enum PolicyCommand {
         /// Another registry that has the same images, as HOST/PATH. Can be given several times
         #[arg(long = "mirror", value_name = "HOST/PATH")]
         mirrors: Vec<String>,
+        /// Let podman and skopeo accept only the digests that cairn accepts, and no tags
+        #[arg(long)]
+        digests_only: bool,
         #[command(flatten)]
         site: SiteArgs,
     },

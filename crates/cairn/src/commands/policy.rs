@@ -38,9 +38,14 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
             output.note(&format!("{} signed root {}: commit trust/", person.id, root.version));
             Ok(())
         }
-        PolicyCommand::Export { dir, mirrors, site } => {
+        PolicyCommand::Export { dir, mirrors, digests_only, site } => {
             let verifier = workspace.verifier(&site.options(), &[], Purpose::Check, false)?;
-            export::run(&verifier.gate, dir, &[mirrors.clone(), verifier.mirrors()].concat(), &output)?;
+            let request = export::Request {
+                mirrors: &[mirrors.clone(), verifier.mirrors()].concat(),
+                digests_only: *digests_only,
+                manifests: &|name, image| verifier.manifest(name, image),
+            };
+            export::run(&verifier.gate, dir, &request, &output)?;
             workspace.warn_of_expiry(&verifier.gate);
             Ok(())
         }

@@ -68,8 +68,7 @@ fn warn_of_address(place: &str, signed: &str, output: Output) {
         output.warn(&format!("the pages name no address; the votes are for --repository {signed}"));
     } else if place != signed {
         output.warn(&format!(
-            "the votes are for {signed}, not {place}: podman accepts the images by version or digest, \
-             but not as latest"
+            "the votes are for {signed}, not {place}: podman needs a policy that was exported for both names"
         ));
     }
 }
