@@ -1,10 +1,13 @@
 """Two platforms in one tree. The packages only copy files, so nothing is emulated."""
 
+import hashlib
 import json
 import os
 import re
 import shutil
 import time
+import urllib.request
+from pathlib import Path
 
 import buildkit
 from application import ApplicationTest, free_port, wait_for
@@ -103,6 +106,7 @@ class Platforms(ApplicationTest):
         self.assertIn(CROSS, self.call(*plain, status=4))
         self.world.export_policy()
         self.assertFalse(self.world.skopeo_takes(f"{TOP}@{self.arm}"))
+        self.assertTrue(self.world.skopeo_takes(f"{TOP}@{self.amd}"))
 
     def test_a_broken_arm64_definition_is_never_signed_as_a_withdrawal(self) -> None:
         self.release()
@@ -110,10 +114,10 @@ class Platforms(ApplicationTest):
         self.assertEqual(self.world.verdict(TOP), "trusted")
         self.world.cairn("ada", "sign", "--snapshot", status=1)
 
-    def nginx(self) -> str:
-        """Serves the published directory with the lines in the docs."""
+    def nginx(self, lines: str = "") -> str:
+        """Serves the published directory, by default with the lines in the docs."""
         port, page = free_port(), (CHECKOUT / "docs/publishing.md").read_text()
-        lines = re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
+        lines = lines or re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
         paths = "".join(
             f"{name}_temp_path {self.root};" for name in ("client_body", "fastcgi", "proxy", "scgi", "uwsgi")
         )
@@ -153,6 +157,71 @@ class Platforms(ApplicationTest):
         index = self.call("skopeo", "inspect", "--raw", "--tls-verify=0", f"docker://127.0.0.1:{port}/{TOP}:1")
         self.assertEqual([entry["digest"] for entry in json.loads(index)["manifests"]], [self.amd, self.arm])
         self.assertEqual(index, (self.world.site / "v2" / TOP / "manifests/1").read_text())
+        image = f"127.0.0.1:{port}/{TOP}"
+        self.cairn("verify", f"{image}:1", f"{image}@{self.index()}", *self.site()[2:])
+        move = ["skopeo", "--insecure-policy", "copy", "--src-tls-verify=0", "--dest-tls-verify=0"]
+        self.call(*move, f"docker://{image}@{self.arm}", f"docker://{image}:1")
+        self.assertIn("the tag serves", self.cairn("verify", f"{image}:1", status=4))
+
+    def index(self) -> str:
+        return self.world.tagged(TOP, "latest")
+
+    def serve_index(self, old: str, new: str) -> str:
+        """Edits the published index wherever the site has or names it. Returns its new digest."""
+        site, before = self.world.site, self.index()
+        text = (site / "blobs/sha256" / before[7:]).read_text().replace(old, new)
+        after = hashlib.sha256(text.encode()).hexdigest()
+        for path in f"blobs/sha256/{after}", f"v2/{TOP}/manifests/latest":
+            (site / path).write_text(text)
+        (site / "index.json").write_text((site / "index.json").read_text().replace(before[7:], after))
+        return f"sha256:{after}"
+
+    def test_a_site_cannot_choose_bytes_through_an_index(self) -> None:
+        self.release()
+        honest, unsigned, root = self.index(), f"sha256:{'1' * 64}", self.site()[2:]
+        for old, new in (self.arm, unsigned), (unsigned, f'{self.arm}","Digest":"{unsigned}'):
+            for reference in f"@{self.serve_index(old, new)}", ":latest":
+                self.cairn("verify", f"{HOST}/{TOP}{reference}", *root, status=4)
+            dockerfile = self.write("Dockerfile", f"FROM {HOST}/{TOP}\n")
+            self.cairn("pin", "--from", HOST, *root)
+            self.assertIn(honest, dockerfile.read_text())
+
+    def test_an_index_is_accepted_everywhere_until_one_of_its_images_is_withdrawn(self) -> None:
+        self.release()
+        world, host, root = self.world, self.nginx(), self.site()[2:]
+        image = f"{host}/{TOP}@{self.index()}"
+        self.assertIn(f"{TOP}@{self.index()}", (world.site / TOP / "index.html").read_text())
+        self.assertIn(self.index(), (world.site / "policy.json").read_text())
+        self.assertIn(self.arm, self.cairn("pull", ARM, image, *root))
+        world.cairn("ada", "verify", f"{TOP}@{self.index()}")
+        skopeo = ["skopeo", "--policy", world.export / "policy.json", "copy", "--all", "--src-tls-verify=0"]
+        for verify_status, skopeo_status in (0, 0), (4, 1):
+            self.assertIn(f"linux/arm64: {self.arm}", self.cairn("verify", image, status=verify_status))
+            self.cairn("policy", "export", world.export, "--from", host)
+            self.call(*skopeo, f"docker://{image}", f"dir:{self.root}/copy", status=skopeo_status)
+            if verify_status == 0:
+                world.cairn("ada", "withdraw", f"{TOP}@{self.arm}", "--reason=broken")
+                world.publish()
+        self.cairn("verify", f"{host}/{TOP}:1")
+
+    def test_the_line_that_publish_suggests_lets_an_old_nginx_serve_both_platforms(self) -> None:
+        self.release()
+        old, new = re.search("lines say `(.*?)`.* with `(.*?)`", self.world.publish()).groups()
+        lines = Path(__file__).with_name("nginx-db8c1b0.conf").read_text()
+        copy = ["skopeo", "--insecure-policy", "copy", "--src-tls-verify=0"]
+        self.assertIn("404", self.call(*copy, f"docker://{self.nginx(lines)}/{TOP}:1", "dir:copy", status=1))
+        host = self.nginx(lines.replace(old, new))
+        for architecture, image, expected in [
+            ("amd64", f"{CROSS}:1", self.world.recorded(CROSS)),
+            ("amd64", f"{TOP}:1", self.amd),
+            ("arm64", f"{TOP}:1", self.arm),
+            ("arm64", f"{TOP}@{self.index()}", self.arm),
+        ]:
+            self.call(*copy, "--override-arch", architecture, f"docker://{host}/{image}", "dir:copy")
+            self.assertEqual(hashlib.sha256((self.dir / "copy/manifest.json").read_bytes()).hexdigest(), expected[7:])
+        for image, kind in (CROSS, "manifest"), (TOP, "index"):
+            with urllib.request.urlopen(f"http://{host}/v2/{image}/manifests/1") as response:
+                self.assertEqual(response.headers["Content-Type"], f"application/vnd.oci.image.{kind}.v1+json")
 
     def test_one_pin_serves_an_application_on_both_platforms(self) -> None:
         self.release()
