@@ -121,7 +121,9 @@ func (b *Builder) compile(u unit) error {
 	}
 	r.keep = b.Keep && u.Kind != "bin"
 	r.arguments = append(r.arguments, "--emit=link="+r.output, "--out-dir="+filepath.Dir(r.output), "-Ccodegen-units=1")
-	if !u.host {
+	if slices.Contains(b.Standard(), u.Spec) { // Its generic code is then inlined once, and not compiled for each use.
+		r.arguments = append(r.arguments, "-Copt-level=2")
+	} else if !u.host {
 		r.arguments = append(r.arguments, "-Copt-level="+b.OptLevel)
 	}
 	if u.Kind == "bin" {
