@@ -46,7 +46,9 @@ func MayDefine(body, opaque *defs.Def) bool {
 }
 
 // Definers returns the bodies that may give an opaque type's hidden type.
-func (t *Table) Definers(opaque *defs.Def) (bodies []*defs.Def) {
+func (t *Table) Definers(opaque *defs.Def) []*defs.Def { return t.definers.get(opaque, findDefiners) }
+
+func findDefiners(opaque *defs.Def) (bodies []*defs.Def) {
 	if declarer := Declarer(opaque); declarer.Kind == defs.Fn {
 		return []*defs.Def{declarer}
 	}

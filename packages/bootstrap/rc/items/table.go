@@ -21,6 +21,7 @@ type Table struct {
 	defaults      memo[*types.Type]
 	signatures    memo[*types.Type]
 	implTraits    memo[types.Predicate]
+	definers      memo[[]*defs.Def]
 	constTypes    map[*defs.Def]*types.Type // Of anonymous constants, noted when the type around them is read.
 	crates        map[*defs.Crate]*crateIndex
 	traits        map[*defs.Def]*traitIndex

@@ -49,6 +49,9 @@ func main() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(400) // Most of what rc allocates stays in use.
 	}
+	if os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(10 << 30) // Near this, Go collects more often. Only rustc is large enough to reach it.
+	}
 	if err := parse(os.Args[1:]).run(); err != nil {
 		fmt.Fprintln(os.Stderr, "rc:", describe(err))
 		os.Exit(1)
