@@ -88,6 +88,9 @@ func (s *Session) rootsOf(program *defs.Crate) (roots []*defs.Def) {
 
 // Build compiles a program in shards, several at a time, and links it.
 func (t *Tools) Build(program *llvm.Program, output string) error {
+	if t.Optimize {
+		program = program.Inlined()
+	}
 	shards := shard(program.Symbols)
 	objects, failures := make([]string, len(shards)), make([]error, len(shards))
 	running := make(chan struct{}, runtime.GOMAXPROCS(0))
@@ -145,6 +148,9 @@ func NewBatch(tools *Tools) *Batch {
 // Build compiles and links one program. The shared objects need nothing from any program's own object, because
 // whatever a symbol refers to has at least as many users.
 func (b *Batch) Build(program *llvm.Program, output string) error {
+	if b.tools.Optimize { // Inlining depends on the whole program.
+		return b.tools.Build(program, output)
+	}
 	var own, popular []*llvm.Symbol
 	for _, symbol := range program.Symbols {
 		if b.users[symbol]++; b.users[symbol] < usersToShare {

@@ -47,15 +47,12 @@ func (t *Tools) passes() [][]string {
 	if !t.Optimize {
 		return [][]string{append(llc, "-O0")}
 	}
-	return [][]string{{
-		"opt", "-passes=cgscc(inline,function(sroa,early-cse,simplifycfg)),elim-avail-extern,globaldce",
-		"-inline-threshold=50", "-inlinehint-threshold=150",
-	}, append(llc, "-O1")}
+	return [][]string{{"opt", "-passes=sroa,early-cse,simplifycfg"}, append(llc, "-O1")}
 }
 
 // compile returns the path of an object that defines these symbols.
 func (t *Tools) compile(symbols []*llvm.Symbol) (string, error) {
-	text := fmt.Appendf(llvm.Module(symbols, t.Optimize), "; %s\n", t.passes())
+	text := fmt.Appendf(llvm.Module(symbols), "; %s\n", t.passes())
 	stem := filepath.Join(t.Cache, fmt.Sprintf("%x", sha256.Sum256(text)))
 	if _, err := os.Stat(stem + ".o"); err == nil {
 		return stem + ".o", nil

@@ -3,6 +3,8 @@
 package llvm
 
 import (
+	"regexp"
+
 	"rc/mir"
 	"rc/mono"
 	"rc/syntax"
@@ -75,6 +77,11 @@ func (f *function) callInstance(callee *mono.Instance, c call) value {
 			syntax.Fail(c.at, "the intrinsic `%s` is not supported", callee.Def.Name)
 		}
 	}
+	if callee.Kind == mono.Item && len(c.args) == 0 && c.target.Type == types.BoolType {
+		if answer, fixed := f.fixedAnswer(f.function(callee)); fixed {
+			return inRegisters(c.target.Layout, answer)
+		}
+	}
 	var address register
 	if callee.Kind == mono.Virtual {
 		self := c.args[0]
@@ -90,6 +97,18 @@ func (f *function) callInstance(callee *mono.Instance, c call) value {
 	}
 	abi, variadic := abiOf(callee.Def)
 	return f.callAddress(address, f.newConvention(abi, variadic, c.target.Layout), c)
+}
+
+var onlyReturns = regexp.MustCompile(`^(?:%s\d+ = alloca .*\n|store i8 \d, ptr %s.*\n)*ret i8 (\d)\n$`)
+
+// fixedAnswer recognizes a function that does nothing but return true or false. The standard library puts many checks
+// behind such functions, and those that are switched off then cost no code.
+func (g *Generator) fixedAnswer(s *Symbol) (answer register, fixed bool) {
+	g.define(s)
+	if match := onlyReturns.FindStringSubmatch(parseFunction(s.definition).body); match != nil {
+		return register{"i8", match[1]}, true
+	}
+	return register{}, false
 }
 
 var thinPointer = types.NewPtr(types.Unit, true)

@@ -3,6 +3,7 @@
 package llvm
 
 import (
+	"bytes"
 	"fmt"
 	"strconv"
 
@@ -22,11 +23,12 @@ type function struct {
 	abi          *convention
 	layouts      map[*types.Type]*layout.Layout // By generic type.
 	locals       []value
-	reached      []bool                // By block: a jump to it was written.
+	jumps        []int                 // By block: how many jumps to it were written.
 	conditions   map[register]register // The i1 from which a bool was made.
 	caller       register              // The location that a #[track_caller] function was given.
 	slots, code  []byte
 	lastRegister int
+	lastStore    stored
 }
 
 // longestChain is the greatest number of cases that are tested one by one.
@@ -46,12 +48,12 @@ func (g *Generator) defineFunction(s *Symbol) {
 	if g.plans[f.body] == nil {
 		g.plans[f.body] = makePlan(f.body)
 	}
-	f.plan, f.locals, f.reached = g.plans[f.body], make([]value, len(f.body.Locals)), make([]bool, len(f.body.Blocks))
+	f.plan, f.locals, f.jumps = g.plans[f.body], make([]value, len(f.body.Locals)), make([]int, len(f.body.Blocks))
 	result, params := f.prologue()
 	f.jump(f.body.Blocks[0])
 	for _, block := range f.order {
-		if f.reached[block.Index] {
-			f.emit("b%d:", block.Index)
+		if f.jumps[block.Index] > 0 {
+			f.enter(block)
 			for _, stmt := range block.Stmts {
 				f.statement(stmt)
 			}
@@ -61,9 +63,19 @@ func (g *Generator) defineFunction(s *Symbol) {
 	f.finish(result, params)
 }
 
+// enter begins a block. If only the last instruction jumps to it, the current block goes on instead.
+func (f *function) enter(block *mir.Block) {
+	name := "b" + strconv.Itoa(block.Index)
+	code, follows := bytes.CutSuffix(f.code, []byte("br label %"+name+"\n"))
+	if follows && f.jumps[block.Index] == 1 && !f.startsLoop[block.Index] {
+		f.code = code
+	} else {
+		f.emit("%s:", name)
+	}
+}
+
 func (f *function) finish(result string, params []register) {
-	f.symbol.definition = fmt.Sprintf("define dso_local %s @%s(%s) #0%s {\n%s%s}\n",
-		result, f.symbol.Name, list(params), inlining(f.symbol.Instance), f.slots, f.code)
+	f.symbol.definition = functionText{result, list(params), string(f.slots) + string(f.code)}.define(f.symbol.Name)
 }
 
 // emit writes an instruction without a result, or a label.
@@ -154,7 +166,7 @@ func (f *function) trap() { f.emit("call void @llvm.trap()\nunreachable") }
 
 // label returns a block as an operand, and notes that it is reached.
 func (f *function) label(block *mir.Block) string {
-	f.reached[block.Index] = true
+	f.jumps[block.Index]++
 	return "label %b" + strconv.Itoa(block.Index)
 }
 

@@ -10,11 +10,15 @@ import (
 	"rc/minicore"
 )
 
-// compile exports the source's first item, and returns the module of all that it reaches.
-func compile(t *testing.T, source string) string {
+// generate exports the source's first item, and returns all that it reaches.
+func generate(t *testing.T, source string) *llvm.Program {
 	names, crate := minicore.Load(t, "#[unsafe(no_mangle)] "+source)
 	generator := driver.Connect(names).Generator
-	return string(llvm.Module(generator.Program(nil, generator.Roots(crate)).Symbols, false))
+	return generator.Program(nil, generator.Roots(crate))
+}
+
+func compile(t *testing.T, source string) string {
+	return string(llvm.Module(generate(t, source).Symbols))
 }
 
 func TestCodeMeansWhatTheSourceSays(t *testing.T) {
@@ -31,6 +35,17 @@ func TestCodeMeansWhatTheSourceSays(t *testing.T) {
 			`fn f() { g::<true>() } fn g<const B: bool>() { if !B { dead() } else { live() } }
 			fn dead() {} fn live() {}`,
 			"define .*live", "dead",
+		},
+		{"a loop keeps its label", "fn f() { loop { f() } }", `br label %b\d\nb\d:\ncall`, "could not"},
+		{
+			"a check that is switched off",
+			"fn f() { if off() { dead() } } fn off() -> bool { on() && false } fn on() -> bool { true } fn dead() {}",
+			"define .*test.f", "call",
+		},
+		{
+			"a fixed answer with an effect",
+			"fn f() -> bool { g() } static mut S: u8 = 0; fn g() -> bool { unsafe { S = 1 }; true }",
+			"call i8 @_test.g", "could not",
 		},
 		{
 			"a misaligned field is moved before it is dropped",
@@ -72,5 +87,35 @@ func TestTheSameSourceGivesTheSameText(t *testing.T) {
 		trait T { fn m(&self) {} } impl T for &str {}`
 	if text := compile(t, source); text != compile(t, source) || strings.Contains(text, "could not compile") {
 		t.Errorf("the text has a trap, or differs between two runs:\n%s", text)
+	}
+}
+
+func TestInliningKeepsTheMeaningAndDropsUnusedFunctions(t *testing.T) {
+	for _, test := range []struct{ name, source, has, lacks string }{
+		{
+			"arguments and results",
+			"fn f(a: u8, b: u8) -> u8 { g(g(b, a), 7) } fn g(a: u8, b: u8) -> u8 { a - b }",
+			`%3 = sub i8 %a2, %a1\n%4 = sub i8 %3, 7\nret i8 %4`, "test.g",
+		},
+		{
+			"a constant with commas",
+			`fn f() -> &'static u8 { g(const { &S.1 }, 2) } static S: (u8, u8) = (0, 1);
+fn g(a: &u8, _: u8) -> &u8 { a }`,
+			`ret ptr getelementptr \(i8, ptr @_test.S\S+, i64 1\)\n`, "test.g",
+		},
+		{"a slot stays out of a loop", "fn f() { loop { g(1) } } fn g(a: u8) { &a; }", `\{\n%s\d = alloca`, "test.g"},
+		{"recursion", "fn f() { g() } fn g() { h() } fn h() { g(); g() }", "define .*test.g", "could not"},
+		{"an address", "fn f() -> fn() { g(); g } fn g() {}", "define .*test.g", "call"},
+		{"the C ABI", `fn f() { g([1; 3]) } extern "C" fn g(_: [u64; 3]) {}`, "call .*byval", "could not"},
+		{
+			"equal functions",
+			"fn f() -> [fn() -> u8; 3] { [a, b, c] } fn a() -> u8 { 1 } fn b() -> u8 { 1 } fn c() -> u8 { 2 }",
+			"define .*test.c", "test.b",
+		},
+	} {
+		text := string(llvm.Module(generate(t, test.source).Inlined().Symbols))
+		if !regexp.MustCompile(test.has).MatchString(text) || strings.Contains(text, test.lacks) {
+			t.Errorf("%s: want %q and no %q in\n%s", test.name, test.has, test.lacks, text)
+		}
 	}
 }

@@ -12,7 +12,8 @@ import (
 type plan struct {
 	order []*mir.Block // In reverse postorder: a block comes after all that lead to it, apart from loops.
 	// needsSlot is false for a local that is assigned once, as a whole, before all its uses, and is never borrowed.
-	needsSlot []bool
+	needsSlot  []bool
+	startsLoop []bool // By a block's Index: a later block, or the block itself, jumps to it.
 }
 
 // planner numbers blocks by their place in the order, from 1.
@@ -26,7 +27,7 @@ type planner struct {
 
 func makePlan(body *mir.Body) *plan {
 	p := &planner{number: make([]int, len(body.Blocks)), assignedIn: make([]int, len(body.Locals))}
-	p.needsSlot = make([]bool, len(body.Locals))
+	p.needsSlot, p.startsLoop = make([]bool, len(body.Locals)), make([]bool, len(body.Blocks))
 	p.visit(body.Blocks[0])
 	slices.Reverse(p.order)
 	for i, block := range p.order {
@@ -40,7 +41,7 @@ func makePlan(body *mir.Body) *plan {
 		p.current = i + 1
 		p.block(block)
 	}
-	return &plan{p.order, p.needsSlot}
+	return &plan{p.order, p.needsSlot, p.startsLoop}
 }
 
 func (p *planner) visit(block *mir.Block) {
@@ -62,6 +63,8 @@ func (p *planner) findDominators() {
 				p.dominator[to] = from
 			} else if to > from {
 				p.dominator[to] = p.commonDominator(p.dominator[to], from)
+			} else {
+				p.startsLoop[next.Index] = true
 			}
 		}
 	}

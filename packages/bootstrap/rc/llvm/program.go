@@ -17,6 +17,7 @@ type Program struct {
 	// Exports has the symbols behind plain names, such as `main` and #[no_mangle] functions. The linker adds those
 	// names, so that no symbol's text depends on what a particular program defines, such as a global allocator.
 	Exports map[string]*Symbol
+	roots   []*Symbol
 }
 
 // allocatorFunctions are the names after "__rust_" that default to the same names after "__rdl_".
@@ -56,7 +57,7 @@ func (g *Generator) Program(main *defs.Def, roots []*defs.Def) *Program {
 	for _, name := range slices.Sorted(maps.Keys(exports)) {
 		pending = append(pending, exports[name])
 	}
-	return &Program{g.reach(pending), exports}
+	return &Program{reach(pending, g.define), exports, pending}
 }
 
 func (g *Generator) root(def *defs.Def) *Symbol {
@@ -67,12 +68,12 @@ func (g *Generator) root(def *defs.Def) *Symbol {
 }
 
 // reach defines some symbols and all that they use.
-func (g *Generator) reach(pending []*Symbol) (reached []*Symbol) {
+func reach(pending []*Symbol, define func(*Symbol)) (reached []*Symbol) {
 	seen := map[*Symbol]bool{}
 	for ; len(pending) > 0; pending = pending[1:] {
 		if s := pending[0]; !s.external && !seen[s] {
 			seen[s] = true
-			g.define(s)
+			define(s)
 			reached, pending = append(reached, s), append(pending, s.uses...)
 		}
 	}

@@ -22,6 +22,7 @@ type Symbol struct {
 	Failure  *syntax.Error  // Why it did not compile. Such a function is a trap, which prints this.
 
 	external    bool // The linker finds it.
+	started     bool // Its definition is written, or is being written.
 	declaration string
 	definition  string
 	uses        []*Symbol
@@ -89,14 +90,14 @@ func (s *Symbol) use(other *Symbol) register {
 
 // define writes a symbol's definition, unless it has one.
 func (g *Generator) define(s *Symbol) {
-	switch {
-	case s.definition != "" || s.Failure != nil:
-	case s.Static != nil:
+	if s.started || s.definition != "" {
+		return
+	}
+	s.started = true
+	if s.Static != nil {
 		s.Failure = g.guard(func() { g.defineStatic(s) })
-	default:
-		if s.Failure = g.guard(func() { g.defineFunction(s) }); s.Failure != nil {
-			g.defineTrap(s)
-		}
+	} else if s.Failure = g.guard(func() { g.defineFunction(s) }); s.Failure != nil {
+		g.defineTrap(s)
 	}
 }
 

@@ -94,9 +94,12 @@ func (v value) at(offset int, l *layout.Layout) value {
 	return v
 }
 
+// slotPrefix begins the name of a stack slot, and no other.
+const slotPrefix = "%s"
+
 // alloca reserves memory in the function's frame.
 func (f *function) alloca(size, align int) register {
-	slot := register{"ptr", f.newName("%s")}
+	slot := register{"ptr", f.newName(slotPrefix)}
 	f.slots = fmt.Appendf(f.slots, "%s = alloca [%d x i8], align %d\n", slot.text, size, align)
 	return slot
 }
@@ -139,13 +142,24 @@ func (f *function) advance(address, count register, size int) register {
 	return f.compute("ptr", "getelementptr [%d x i8], %s, %s", size, address, count)
 }
 
+// stored describes the latest store, which ends at an offset in the function's code.
+type stored struct {
+	address, value register
+	end            int
+}
+
+// read loads a scalar, unless the last instruction has stored it.
 func (f *function) read(kind string, address register) register {
+	if last := f.lastStore; last.end == len(f.code) && last.address == address && last.value.kind == kind {
+		return last.value
+	}
 	return f.compute(kind, "load %s, %s, align 1", kind, address)
 }
 
 func (f *function) write(address, r register) {
 	if r.text != "undef" {
 		f.emit("store %s, %s, align 1", r, address)
+		f.lastStore = stored{address, r, len(f.code)}
 	}
 }
 

@@ -25,9 +25,12 @@ func (c *command) build(session *driver.Session) error {
 	case err != nil:
 		return err
 	case c.verb == "ir":
+		if c.tools.Optimize {
+			program = program.Inlined()
+		}
 		name := strings.ReplaceAll(c.name, "::", ".")
 		unwanted := func(s *llvm.Symbol) bool { return !strings.Contains(s.Name, name) }
-		_, err = os.Stdout.Write(llvm.Module(slices.DeleteFunc(program.Symbols, unwanted), false))
+		_, err = os.Stdout.Write(llvm.Module(slices.DeleteFunc(program.Symbols, unwanted)))
 		return err
 	}
 	if err := driver.CheckTraps(traps, c.traps); err != nil {
