@@ -17,7 +17,7 @@ programs=$RC_WORK/programs/$(cksum <<<"$repository" | cut -d' ' -f1)
 # build PROGRAM...: compiles commands of the Go module into $programs.
 build() {
     [ -e "$RC_WORK/done/get_rustc" ] || fail "$RC_WORK is not prepared; run tools/rc/prepare"
-    mkdir -p "$programs" "$RC_WORK"/{model,objects,oracle,results}
+    mkdir -p "$programs" "$RC_WORK"/{model,objects,oracle,results,stage0}
     go build -C "$RC_PACKAGE" -buildvcs=false -o "$programs/" "${@/#/./cmd/}"
 }
 
@@ -27,6 +27,6 @@ unprivileged() {
     local nobody=(setpriv --reuid=65534 --regid=65534 --clear-groups)
     "${nobody[@]}" test -r "$RC_PACKAGE/crates.tsv" -a -r "$RC_WORK/src" ||
         fail "the user nobody cannot read $repository or $RC_WORK; move them, or run this as an ordinary user"
-    chown 65534:65534 "$RC_WORK"/{model,objects,oracle,results}
+    chown 65534:65534 "$RC_WORK"/{model,objects,oracle,results,stage0}
     exec "${nobody[@]}" "$@"
 }

@@ -20,10 +20,16 @@ const usage = `Usage:
   tools/rc/progress run-pass [OPTIONS] [PATTERN]       run the run-pass tests that have not run yet
   tools/rc/progress library [OPTIONS] [PATTERN]        run the tests of core and alloc that have not run yet
   tools/rc/model [OPTIONS] [CRATES]                    build crates with a binary rustc; by default, all
+  tools/rc/progress first                              build the first rustc with rc, and print its version
+  tools/rc/progress std RUSTC                          build the unpatched standard library
+  tools/rc/progress cargo RUSTC                        build that library and cargo
+  tools/rc/compare hello                               compare the first rustc's hello world with the model's
+  tools/rc/compare ir [OPTIONS] [PATTERN]              compare their LLVM IR for the run-pass tests not yet compared
+  tools/rc/compare libraries                           build the standard library with both, and compare it
 
 CRATES are IDs in crates.tsv or files that end in .rs, with commas between; "standard" is the standard library, and
 "all" is the whole table. NAME is part of a definition's path or of its file's name. PATTERN is a regular expression
-for a test's name or its last message.
+for a test's name or its last message. RUSTC is "first", "model" or "debian".
 
 Options:
 `
@@ -42,6 +48,12 @@ var commands = map[string]struct {
 	"run-pass":   {(*workspace).runPass, 0, 1},
 	"library":    {(*workspace).libraryTests, 0, 1},
 	"model":      {(*workspace).buildModel, 0, 1},
+	"first":      {(*workspace).buildFirst, 0, 0},
+	"std":        {(*workspace).buildStd, 1, 1},
+	"cargo":      {(*workspace).buildCargo, 1, 1},
+	"hello":      {(*workspace).compareHello, 0, 0},
+	"ir":         {(*workspace).compareIR, 0, 1},
+	"libraries":  {(*workspace).compareStd, 0, 0},
 }
 
 type options struct {

@@ -21,7 +21,7 @@ func (w *workspace) buildModel(list, _ string) error {
 		if spec.Kind == "bin" {
 			fmt.Println(path)
 		}
-		built := count{w.builder.Built(), len(w.builder.Table), "whether it builds std and cargo is not measured"}
+		built := count{passed: w.builder.Built(), total: len(w.builder.Table)}
 		if err := w.record("model", "crates", built); err != nil {
 			return err
 		}

@@ -40,6 +40,8 @@ func (w *workspace) record(measure, subject string, c count) error {
 // steps lists what is measured. Its subjects are separated by commas, and "*" is every crate.
 var steps = []struct{ title, measure, subjects, command string }{
 	{"1 crates of the model", "model", "crates", "model"},
+	{"  crates of std that it builds", "std", "model", "progress std model"},
+	{"  crates of cargo that it builds", "cargo", "model", "progress cargo model"},
 	{"2 items that expand as in rustc", "expansion", "*", "compare expansion all"},
 	{"2 signatures that resolve", "signatures", "*", "progress signatures all"},
 	{"3 bodies of core, alloc and std that agree", "types", "core,alloc,std", "compare types core,alloc,std"},
@@ -48,6 +50,12 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"5 run-pass tests", "run-pass", "gnu", "progress run-pass"},
 	{"5 library tests", "library", "coretests on gnu,alloctests on gnu,allocinternals on gnu", "progress library"},
 	{"6 calls of macros with equal tokens", "macros", "calls", "compare macros"},
+	{"7 the first rustc prints its version", "first", "version", "progress first"},
+	{"  its hello world equals the model's", "first", "hello", "compare hello"},
+	{"8 run-pass tests with the model's LLVM IR", "first", "ir", "compare ir"},
+	{"  libraries of std that equal the model's", "first", "std", "compare libraries"},
+	{"9 crates of std that the first rustc builds", "std", "first", "progress std first"},
+	{"  crates of cargo that it builds", "cargo", "first", "progress cargo first"},
 }
 
 func (w *workspace) progress(_, _ string) error {

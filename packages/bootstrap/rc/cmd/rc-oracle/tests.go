@@ -23,15 +23,21 @@ func (w *workspace) libc() string {
 	return "gnu"
 }
 
-func (w *workspace) runPass(pattern, _ string) error {
+// runPassTests lists all run-pass tests, and limits the selection to those that match a pattern.
+func (w *workspace) runPassTests(pattern string) ([]string, error) {
 	list, err := os.ReadFile(filepath.Join(w.module, "oracle", "run-pass.txt"))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	names := slices.DeleteFunc(strings.Split(string(list), "\n"), func(line string) bool {
+	w.selection.Filter, err = regexp.Compile(pattern)
+	return slices.DeleteFunc(strings.Split(string(list), "\n"), func(line string) bool {
 		return line == "" || line[0] == '#'
-	})
-	if w.selection.Filter, err = regexp.Compile(pattern); err != nil {
+	}), err
+}
+
+func (w *workspace) runPass(pattern, _ string) error {
+	names, err := w.runPassTests(pattern)
+	if err != nil {
 		return err
 	}
 	return w.runFiles("run-pass", w.path("src/tests/ui"), names, 2015)

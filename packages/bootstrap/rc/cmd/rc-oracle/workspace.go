@@ -4,6 +4,7 @@
 //	oracle/    its dumps
 //	results/   counts, logs of tests, and the full reports
 //	objects/   rc's cache
+//	stage0/    the first rustc, and a toolchain for each compiler that has built std
 
 package main
 

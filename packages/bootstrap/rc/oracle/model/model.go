@@ -17,6 +17,8 @@ import (
 	"strings"
 
 	"rc/crates"
+	"rc/rule"
+	"rc/stage0"
 )
 
 // Target is the only target for which Debian's rustc has a standard library.
@@ -59,7 +61,7 @@ func (b *Builder) Standard() []*crates.Spec {
 func (b *Builder) Program(crate *crates.Spec, output string) (*exec.Cmd, error) {
 	r, err := b.rule(unit{Spec: crate}, output)
 	emit := []string{"--emit=link=" + output, "--out-dir=" + filepath.Dir(output), "-Ccodegen-units=1"}
-	return exec.Command(b.Rustc, slices.Concat(r.arguments[1:], linkOptions, emit)...), err
+	return exec.Command(b.Rustc, slices.Concat(r.Arguments[1:], linkOptions, emit)...), err
 }
 
 // Build compiles a crate, and returns the path of the result.
@@ -84,9 +86,9 @@ func (b *Builder) Dump(crate *crates.Spec, mode, output string, run func(*exec.C
 	if err != nil {
 		return err
 	}
-	r.arguments = append(r.arguments, "-Zunpretty="+mode)
-	r.inputs, r.run = nil, run
-	return r.update()
+	r.Arguments = append(r.Arguments, "-Zunpretty="+mode)
+	r.Inputs, r.Run = nil, run
+	return r.Update()
 }
 
 func (b *Builder) path(u unit) string {
@@ -119,29 +121,36 @@ func (b *Builder) compile(u unit) error {
 	if err != nil {
 		return err
 	}
-	r.keep = b.Keep && u.Kind != "bin"
-	r.arguments = append(r.arguments, "--emit=link="+r.output, "--out-dir="+filepath.Dir(r.output), "-Ccodegen-units=1")
+	r.Keep = b.Keep && u.Kind != "bin"
+	r.Arguments = append(r.Arguments, "--emit=link="+r.Output, "--out-dir="+filepath.Dir(r.Output), "-Ccodegen-units=1")
 	if slices.Contains(b.Standard(), u.Spec) { // Its generic code is then inlined once, and not compiled for each use.
-		r.arguments = append(r.arguments, "-Copt-level=2")
+		r.Arguments = append(r.Arguments, "-Copt-level=2")
 	} else if !u.host {
-		r.arguments = append(r.arguments, "-Copt-level="+b.OptLevel)
+		r.Arguments = append(r.Arguments, "-Copt-level="+b.OptLevel)
 	}
 	if u.Kind == "bin" {
-		r.arguments = append(r.arguments, linkOptions...)
-		if err := b.linkLLVM(u.Spec, &r); err != nil {
+		r.Arguments = append(r.Arguments, linkOptions...)
+	}
+	if u.ID == stage0.Compiler {
+		files, libraries, err := stage0.LLVMFiles(b.Source, filepath.Join(b.Output, "lib"))
+		if err != nil {
 			return err
 		}
+		r.Inputs = append(r.Inputs, files...)
+		for _, argument := range append(files, "-lstdc++", "-Wl,--disable-new-dtags,-rpath,"+libraries) {
+			r.Arguments = append(r.Arguments, "-Clink-arg="+argument)
+		}
 	}
-	return r.update()
+	return r.Update()
 }
 
 // rule builds a unit's dependencies, and returns the part of its command that compilations and dumps share.
-func (b *Builder) rule(u unit, output string) (rule, error) {
-	r := rule{output: output, directory: b.Source, environment: []string{"RUSTC_BOOTSTRAP=1"}}
+func (b *Builder) rule(u unit, output string) (rule.Rule, error) {
+	r := rule.Rule{Output: output, Directory: b.Source, Environment: []string{"RUSTC_BOOTSTRAP=1"}}
 	for _, name := range slices.Sorted(maps.Keys(u.Env)) {
-		r.environment = append(r.environment, name+"="+strings.ReplaceAll(u.Env[name], "$TARGET", Target))
+		r.Environment = append(r.Environment, name+"="+strings.ReplaceAll(u.Env[name], "$TARGET", Target))
 	}
-	r.arguments = append([]string{b.Rustc, u.Root, "--emit=dep-info=" + output + ".d"}, b.options(u)...)
+	r.Arguments = append([]string{b.Rustc, u.Root, "--emit=dep-info=" + output + ".d"}, b.options(u)...)
 	var needed []unit
 	if !u.host && !slices.Contains(b.Standard(), u.Spec) {
 		for _, crate := range b.Standard() {
@@ -154,13 +163,13 @@ func (b *Builder) rule(u unit, output string) (rule, error) {
 		other.host = u.host || other.Kind == "proc-macro" && u.Kind != "bin"
 		needed = append(needed, other)
 		if dep.Name != "core" { // rustc finds it in the sysroot, and only then lets libc declare that name.
-			r.arguments = append(r.arguments, "--extern="+dep.Name+"="+b.path(other))
+			r.Arguments = append(r.Arguments, "--extern="+dep.Name+"="+b.path(other))
 		}
 	}
 	var first error
 	for _, other := range needed {
 		first = cmp.Or(first, b.build(other))
-		r.inputs = append(r.inputs, b.path(other))
+		r.Inputs = append(r.Inputs, b.path(other))
 	}
 	return r, first
 }

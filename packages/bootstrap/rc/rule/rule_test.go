@@ -1,4 +1,4 @@
-package model
+package rule
 
 import (
 	"os"
@@ -10,8 +10,8 @@ import (
 func TestAFileIsMadeAgainExactlyWhenItIsOutdated(t *testing.T) {
 	directory := t.TempDir()
 	source := filepath.Join(directory, "source")
-	r := rule{output: filepath.Join(directory, "out"), directory: directory}
-	r.arguments = []string{"sh", "-c", `echo >>out; echo source: >out.d; [ -z "$FAIL" ]`}
+	r := Rule{Output: filepath.Join(directory, "out"), Directory: directory}
+	r.Arguments = []string{"sh", "-c", `echo >>out; echo source: >out.d; [ -z "$FAIL" ]`}
 	if err := os.WriteFile(source, nil, 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -23,14 +23,14 @@ func TestAFileIsMadeAgainExactlyWhenItIsOutdated(t *testing.T) {
 	}{
 		{"at first", func() {}, 1, false},
 		{"unchanged", func() {}, 1, false},
-		{"another command", func() { r.environment = []string{"FAIL=1"} }, 2, true},
-		{"after a failure", func() { r.environment, r.keep = nil, true }, 3, false},
+		{"another command", func() { r.Environment = []string{"FAIL=1"} }, 2, true},
+		{"after a failure", func() { r.Environment, r.Keep = nil, true }, 3, false},
 		{"kept", func() { _ = os.Chtimes(source, time.Time{}, time.Now().Add(time.Hour)) }, 3, false},
-		{"a newer source", func() { r.keep = false }, 4, false},
+		{"a newer source", func() { r.Keep = false }, 4, false},
 	} {
 		step.change()
-		err := r.update()
-		if runs, _ := os.ReadFile(r.output); len(runs) != step.runs || (err != nil) != step.fails {
+		err := r.Update()
+		if runs, _ := os.ReadFile(r.Output); len(runs) != step.runs || (err != nil) != step.fails {
 			t.Fatalf("%s: %d runs, want %d; error: %v", step.name, len(runs), step.runs, err)
 		}
 	}
