@@ -2,23 +2,23 @@
 
 use crate::directory::{Directory, Error};
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Kind};
+use cairn_core::failure::Failure;
 use cairn_core::report::Report;
+use cairn_fetch::image::evidence::decompress;
 use cairn_sign::export;
 use cairn_trust::bundle::Bundle;
-use cairn_trust::collect;
-use cairn_trust::directory::{Evidence, root_file};
+use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::index::Manifests;
 use cairn_trust::judge::Judge;
 use flate2::Compression;
-use flate2::read::{GzDecoder, GzEncoder};
-use std::fs::File;
+use flate2::read::GzEncoder;
 use std::io::Read;
+use std::path::Path;
 use std::sync::Arc;
 
 /// The evidence in a published directory, before and after this run.
-pub struct Update {
+pub(crate) struct Update {
     old: Bundle,
     new: Arc<Bundle>,
     /// `None` if podman cannot express the rule.
@@ -29,23 +29,13 @@ impl Update {
     /// `judge` has read the tree that `new` is from. `place` is the name that images are pulled under.
     pub fn prepare(
         directory: &Directory,
-        mut new: Bundle,
+        new: Bundle,
         judge: &Judge,
         place: &str,
         manifests: Manifests<'_>,
         report: &dyn Report,
     ) -> Result<Update, Failure> {
-        let old = published(directory).unwrap_or_default();
-        let next = judge.trust.root.version.saturating_add(1);
-        if old.files.contains_key(&root_file(next)) {
-            let what =
-                format!("this directory was published with root {next}, which is not in force in the tree");
-            return Err(Failure::new(Kind::Untrusted, what).hint("git pull"));
-        }
-        for (path, bytes) in collect::forgotten(&old, &new, judge) {
-            report.note(&format!("{path} stays published: it is an objection that this tree lacks"));
-            new.files.insert(path, bytes);
-        }
+        let old = read(&directory.path("evidence.gz")).unwrap_or_default();
         let new = Arc::new(new);
         // Judged as clients will judge it: unfinished work in the tree does not reject what is in force.
         let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
@@ -85,13 +75,17 @@ impl Update {
     }
 }
 
-fn published(directory: &Directory) -> Option<Bundle> {
-    let mut bytes = Vec::new();
-    GzDecoder::new(File::open(directory.path("evidence.gz")).ok()?).read_to_end(&mut bytes).ok()?;
-    Bundle::parse(&bytes)
+/// What a directory was published with: its bundle or, if that is damaged or missing, the files beside it.
+pub fn published(directory: &Path) -> Evidence {
+    let bundle = read(&directory.join("evidence.gz"));
+    bundle.map_or_else(|| Evidence::tree(directory), |bundle| Evidence::Bundle(Arc::new(bundle)))
 }
 
-pub fn compress(bytes: &[u8]) -> Vec<u8> {
+pub(crate) fn read(compressed: &Path) -> Option<Bundle> {
+    Bundle::parse(&decompress(compressed).ok()?)
+}
+
+pub(crate) fn compress(bytes: &[u8]) -> Vec<u8> {
     let mut compressed = Vec::new();
     GzEncoder::new(bytes, Compression::default()).read_to_end(&mut compressed).expect("it is all in memory");
     compressed

@@ -30,7 +30,7 @@ mod blobs;
 pub mod catalogue;
 pub mod contents;
 mod directory;
-mod evidence;
+pub mod evidence;
 mod inventory;
 mod metadata;
 pub mod outgoing;

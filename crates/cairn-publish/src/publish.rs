@@ -21,10 +21,10 @@ use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
-use cairn_trust::collect;
 use cairn_trust::gate::Gate;
 use cairn_trust::inputs;
 use cairn_trust::verdict::Status;
+use cairn_trust::{collect, destination};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -71,6 +71,8 @@ pub struct Summary {
 pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
     let failed = || doing::<Error>(format!("publish to {}", dir.display()));
     let directory = Directory::open(dir).map_err(failed())?;
+    // Another run may have written to it before this one got the lock.
+    destination::check_unchanged(&evidence::published(dir), request.gate)?;
     let mut state = State::read(&directory);
     state.advance(request.gate)?;
     let judge = request.gate.judge().ok();

@@ -10,11 +10,17 @@ use cairn_core::image::{MANIFEST_TYPE, MAX_DOCUMENT};
 use cairn_core::index::{Descriptor, INDEX_TYPE, REFERENCE};
 use cairn_core::json::Value;
 use cairn_core::layout;
+use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
+use cairn_fetch::image::evidence::only_layer;
 use cairn_fetch::program;
 use cairn_fetch::skopeo::{self, Skopeo};
 use cairn_trust::bundle::Bundle;
+use cairn_trust::directory::Evidence;
+use cairn_trust::gate::Gate;
+use cairn_trust::{collect, destination};
 use std::path::Path;
+use std::sync::Arc;
 use std::{fs, io};
 
 /// How skopeo says that a tag or a repository does not exist.
@@ -66,13 +72,48 @@ impl Repository {
         self.take(&["--multi-arch=index-only"], layout.path(), "latest", to)
     }
 
-    /// Whether an earlier push left evidence in the registry.
-    pub fn has_evidence(&self) -> bool {
-        self.skopeo().manifest(&format!("{}/{EVIDENCE}", self.place)).is_ok()
+    /// The evidence that an earlier push left in the registry. It is empty if there is none, or if it is damaged.
+    pub fn evidence(&self, store: &Store) -> Result<Arc<Bundle>> {
+        let from = format!("{}/{EVIDENCE}", self.place);
+        let manifest = match self.skopeo().manifest(&from) {
+            Ok(manifest) => manifest,
+            // Some registries deny every question about a repository until it exists.
+            Err(error) if is_absent(&skopeo::reason(&error)) || is_denied(&skopeo::reason(&error)) => {
+                return Ok(Arc::default());
+            }
+            Err(error) => return Err(self.failed(&from, error)),
+        };
+        let Some(layer) = only_layer(&manifest) else { return Ok(Arc::default()) };
+        let copy = store.tmp_dir().map_err(doing("make a directory"))?;
+        let image = format!("{}/cairn-evidence@{}", self.place, Digest::of(&manifest));
+        self.skopeo().pull(&[], &image, copy.path(), "dir:.").map_err(|error| self.failed(&from, error))?;
+        Ok(Arc::new(evidence::read(&copy.path().join(layer.hex())).unwrap_or_default()))
+    }
+
+    /// Brings the registry's evidence up to date. Some registries take nothing but images, so a refusal is only a
+    /// warning as long as there is neither older evidence nor bad news.
+    pub fn update_evidence(&self, store: &Store, gate: &Gate, report: &dyn Report) -> Result<()> {
+        let Ok(judge) = gate.judge() else { return Ok(()) };
+        let (old, new) = (self.evidence(store)?, collect::bundle(gate)?);
+        if *old == new {
+            return Ok(());
+        }
+        let published = Evidence::Bundle(old.clone());
+        destination::check_unchanged(&published, gate)?;
+        match self.push_evidence(store, &new) {
+            Err(why) if old.files.is_empty() && !destination::lacks_bad_news(&published, judge) => {
+                report.warn(&format!("the signatures in the registry were not updated: {}", why.line()));
+                Ok(())
+            }
+            pushed => pushed.map_err(|why| {
+                why.cause("users of this registry do not learn of new releases, disputes or withdrawals")
+                    .hint(format!("the registry must allow the tag {EVIDENCE} to move"))
+            }),
+        }
     }
 
     /// Pushes the roots, signatures and snapshots as one artifact, by which cairn checks the images there.
-    pub fn push_evidence(&self, store: &Store, bundle: &Bundle) -> Result<()> {
+    fn push_evidence(&self, store: &Store, bundle: &Bundle) -> Result<()> {
         let (to, config, layer) =
             (format!("{}/{EVIDENCE}", self.place), b"{}", evidence::compress(&bundle.to_bytes()));
         let manifest = Value::object([
@@ -104,9 +145,8 @@ impl Repository {
     fn refused(&self, to: &str, why: &str) -> Failure {
         let failure = Failure::failed(format!("cannot push {to}")).cause(why);
         let host = self.place.split('/').next().unwrap_or_default();
-        let refused = ["unauthorized", "denied", "authentication"].iter().any(|word| why.contains(word));
         let plain = why.contains("server gave HTTP response");
-        match (refused, plain) {
+        match (is_denied(why), plain) {
             (true, _) => failure
                 .hint(format!("skopeo login {host}"))
                 .hint("if the registry allows only ACCOUNT/NAME, as Docker Hub does: cairn push --flat"),
@@ -133,6 +173,10 @@ fn small_layout(store: &Store, media_type: &str, document: &[u8], blobs: &[&[u8]
     fs::write(layout.path().join("index.json"), platforms::index(vec![entry]).compact())?;
     fs::write(layout.path().join("oci-layout"), r#"{"imageLayoutVersion":"1.0.0"}"#)?;
     Ok(layout)
+}
+
+fn is_denied(said: &str) -> bool {
+    ["unauthorized", "denied", "authentication"].iter().any(|word| said.contains(word))
 }
 
 fn is_absent(said: &str) -> bool {

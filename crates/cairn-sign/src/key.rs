@@ -3,6 +3,7 @@
 pub mod lifetime;
 
 use crate::gpg;
+use crate::policy::copies;
 use crate::signer::{Signer, short, ssh_fingerprint};
 use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
@@ -145,6 +146,7 @@ pub struct Addition<'a> {
     public: Vec<u8>,
     algorithms: Algorithms,
     directory: PathBuf,
+    evidence: Evidence,
 }
 
 impl<'a> Addition<'a> {
@@ -185,6 +187,7 @@ impl<'a> Addition<'a> {
         Ok(Addition {
             key,
             directory: root.join("trust/keys").join(&person.id),
+            evidence: Evidence::tree(root),
             person,
             text,
             public,
@@ -206,6 +209,7 @@ impl<'a> Addition<'a> {
 
     /// Writes the public key and `person.toml`; gives the path of that.
     pub fn write(&self) -> Result<PathBuf> {
+        copies::keep_for_newest(&self.evidence)?;
         let toml = self.directory.join("person.toml");
         self.person
             .keys

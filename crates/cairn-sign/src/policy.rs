@@ -1,6 +1,7 @@
 //! Proposing and signing the root documents that make people and policy trusted.
 
 mod changes;
+pub(crate) mod copies;
 
 use crate::signature_file;
 use crate::signer::Signer;
@@ -40,27 +41,26 @@ pub struct Proposal {
 impl Proposal {
     pub fn read(tree: &Path, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
         let evidence = Evidence::tree(tree);
-        let files = TrustFiles::read(&evidence).map_err(doing("read trust/"))?;
+        let files = TrustFiles::read(&evidence).map_err(unusable)?;
         Proposal::new(evidence, files, known, now)
     }
 
     fn new(evidence: Evidence, files: TrustFiles, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
-        let unusable = |e: DirectoryError| {
-            let failure = doing("use trust/")(&e);
-            match e {
-                DirectoryError::NoText { .. } => failure.hint("save it as UTF-8 without a byte order mark"),
-                _ => failure,
-            }
-        };
         let people = files.people().map_err(unusable)?;
         let policy = files.policy(&people).map_err(unusable)?;
         let keyring = files.keyring(&people, &policy).map_err(unusable)?;
         let mut proposal =
             Proposal { evidence, files, people, policy, keyring, accepted: None, newest: None, known, now };
-        for version in directory::root_versions(&proposal.evidence).map_err(unusable)? {
+        let Proposal { evidence, keyring, policy, .. } = &proposal;
+        let versions = directory::root_versions(evidence).map_err(unusable)?;
+        let newest = versions.last().copied().unwrap_or(1);
+        let first = directory::first_version(evidence, newest, keyring, &policy.algorithms).ok();
+        for version in versions {
             let (root, digest) = directory::read_root(&proposal.evidence, version).map_err(unusable)?;
             let is_accepted = match (&proposal.accepted, known) {
                 (None, Some(known)) => known == KnownRoot { version, digest },
+                (None, None) if first != Some(version) => false,
+                (None, None) if version < newest => true,
                 (before, _) => roots::accept(before.as_ref(), &root, &proposal.signers(&root)).is_ok(),
             };
             if is_accepted {
@@ -134,8 +134,15 @@ impl Proposal {
     fn next_version(&self) -> i64 {
         let Some(newest) = &self.newest else { return 1 };
         let follows = self.accepted.as_ref().is_some_and(|before| before.version == newest.version - 1);
-        // A signature that cannot be checked now may have completed it.
-        let is_unfinished = follows && self.signatures(newest).is_some_and(|found| found.bad.is_empty());
+        // A signature by a listed key that has been removed may have completed it.
+        let (signed, is_known) = (self.signers(newest), |key: &String| self.people.owner(key).is_some());
+        let falls_short = |rule: &Root| {
+            !roots::has_threshold(rule, &signed)
+                && rule.people.iter().flat_map(|(_, keys)| keys).all(is_known)
+        };
+        let all_are_good = self.signatures(newest).is_some_and(|found| found.bad.is_empty());
+        let is_unfinished =
+            follows && (all_are_good || self.accepted.iter().chain([newest]).any(falls_short));
         newest.version.saturating_add(i64::from(!is_unfinished))
     }
 
@@ -146,6 +153,7 @@ impl Proposal {
             fs::remove_file(self.evidence.path(&directory).join(name))
                 .map_err(doing("replace the unfinished root"))?;
         }
+        copies::keep(&self.evidence, root, &self.files)?;
         write_whole(&self.evidence.path(&root_file(root.version)), &Statement::Root(root.clone()).to_bytes())
     }
 
@@ -153,6 +161,7 @@ impl Proposal {
     pub fn amend(&self, files: TrustFiles) -> Result<(Proposal, Root)> {
         let amended = Proposal::new(self.evidence.clone(), files, self.known, self.now)?;
         let root = amended.draft(None, ROOT_DAYS)?;
+        copies::keep_for_newest(&self.evidence)?;
         let trust = self.evidence.path("trust");
         for path in self.files.0.keys().filter(|path| !amended.files.0.contains_key(*path)) {
             fs::remove_file(trust.join(path)).map_err(doing(format!("remove trust/{path}")))?;
@@ -208,12 +217,24 @@ impl Proposal {
         })
     }
 
-    /// People whose signature would count for the document, and who have not given it.
+    /// People whose signature would count for the document, and who have not given it. Somebody who has signed with
+    /// one key may have lost the other, and is asked for it only if the rest are too few.
     pub fn awaited(&self, root: &Root) -> Vec<String> {
-        let signed = self.signers(root);
-        let listed = self.accepted.iter().chain([root]).flat_map(|rule| &rule.people);
-        let absent = listed.filter(|(_, keys)| !keys.iter().any(|key| signed.contains_key(key)));
-        absent.map(|(person, _)| person.clone()).collect::<BTreeSet<_>>().into_iter().collect()
+        let (signed, mut awaited) = (self.signers(root), BTreeSet::new());
+        let has_signed =
+            |id: &str| signed.keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == id);
+        let rules = self.accepted.iter().chain([root]);
+        for rule in rules.filter(|rule| !self.is_pending() || !roots::has_threshold(rule, &signed)) {
+            let absent =
+                rule.people.iter().filter(|(_, keys)| !keys.iter().any(|key| signed.contains_key(key)));
+            let (again, first): (Vec<_>, Vec<_>) =
+                absent.map(|(id, _)| id.clone()).partition(|id| has_signed(id));
+            awaited.extend(first);
+            if ((rule.people.len() - again.len()) as i64) < rule.threshold {
+                awaited.extend(again);
+            }
+        }
+        awaited.into_iter().collect()
     }
 
     fn signatures(&self, root: &Root) -> Option<Found> {
@@ -236,5 +257,14 @@ impl Proposal {
             }
             None => Ok(()),
         }
+    }
+}
+
+fn unusable(error: DirectoryError) -> Failure {
+    let failure = doing("use trust/")(&error);
+    match error {
+        DirectoryError::NoText { .. } => failure.hint("save it as UTF-8 without a byte order mark"),
+        DirectoryError::Conflict(_) => Failure { kind: failure.kind, ..Failure::from(&error) },
+        _ => failure,
     }
 }

@@ -6,6 +6,7 @@ mod set;
 mod settle;
 mod snapshot;
 mod vote;
+mod withdraw;
 
 use crate::signer::Signer;
 use cairn_build::record::BuildRecord;
@@ -56,13 +57,6 @@ impl Session<'_> {
         self.needs(Role::Reviewer)?;
         self.not_the_author(subject)?;
         self.write(subject, "review", &Statement::Review(self.opinion(subject)))
-    }
-
-    /// Signs that the objections in the tree are settled, and that `image` is right.
-    pub fn settle(&mut self, subject: &Subject, image: &str) -> Result<()> {
-        let settlement = self.settlement(subject, image)?;
-        self.needs(Role::Root)?;
-        self.write(subject, "settlement", &settlement)
     }
 
     fn signatures(&self, subject: &Subject) -> Result<Arc<Found>> {

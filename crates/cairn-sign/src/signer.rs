@@ -135,7 +135,15 @@ impl<'a> Signer<'a> {
         let mut gpg = Command::new("gpg");
         // `!` is gpg's way to say: this key, not one of its subkeys.
         let user = format!("{}!", self.key.fingerprint);
-        gpg.args(["--quiet", "--no-armor", "--digest-algo", hash, "--compress-algo", "none"]);
+        gpg.args([
+            "--quiet",
+            "--no-armor",
+            "--no-textmode",
+            "--digest-algo",
+            hash,
+            "--compress-algo",
+            "none",
+        ]);
         gpg.args(["--local-user", &user, "--sign", "--output", "-"]);
         gpg
     }

@@ -1,15 +1,19 @@
 //! What the next snapshot says: the images in `digests/` that nobody objects to, and every open objection and
 //! withdrawal. Once a snapshot names an objection, removing its file changes nothing.
 
+pub(crate) mod hold;
+
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
+use cairn_trust::directory::DirectoryError;
 use cairn_trust::expiry;
-use cairn_trust::freshness::Candidate;
+use cairn_trust::freshness::{self, Candidate};
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::{self, Judge};
-use cairn_trust::quorum::{CLOCK_SLACK, Question, disputed, open};
-use cairn_trust::statement::{Entry, Named};
+use cairn_trust::quorum::{CLOCK_SLACK, Question, open};
+use cairn_trust::statement::{Entry, Named, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Content {
@@ -22,58 +26,53 @@ pub struct Content {
 impl Content {
     /// `named` are the objections and withdrawals to carry on, as far as they are still open.
     pub fn of(gate: &Gate, named: &[Named]) -> Result<Content> {
-        let Judge { trust, recent, now, .. } = gate.judge()?;
-        let withdrawals: BTreeMap<Digest, &Named> =
-            named.iter().filter_map(|one| Some((one.withdrawn_image()?, one))).collect();
-        let mut objections: BTreeSet<Named> = named
-            .iter()
-            .filter(|one| trust.people.may_object(&one.person, &one.statement))
-            .cloned()
-            .collect();
-        let current: Vec<Question> = gate
-            .platforms()
-            .flat_map(Gate::subjects)
-            .filter_map(|s| Some(s.question(s.image?, *now)))
-            .collect();
-        let defined: BTreeSet<_> = current.iter().map(|question| question.definition).collect();
-        // An objection to the version before must outlive its file, too.
-        let before = recent
-            .iter()
-            .flat_map(|one| &one.snapshot.entries)
-            .filter(|entry| !defined.contains(&entry.definition));
+        let judge = gate.judge()?;
+        Content::holding(gate, judge, named, &hold::lagging(gate, judge)?)
+    }
+
+    /// For the `held` platforms, it lists the images of the last release instead of those in `digests/`.
+    pub(crate) fn holding(gate: &Gate, judge: &Judge, named: &[Named], held: &[Platform]) -> Result<Content> {
+        let is_held = |platform: &str| held.iter().any(|one| one.as_str() == platform);
+        let subjects = gate.platforms().flat_map(Gate::subjects);
+        let recorded: Vec<Question> =
+            subjects.filter_map(|s| Some(s.question(s.image?, judge.now))).collect();
+        let released = judge.last_complete().into_iter().flat_map(|snapshot| questions(snapshot, judge));
+        let moving = recorded.iter().filter(|question| !is_held(&question.platform)).cloned();
         let (mut entries, mut left_out) = (Vec::new(), Vec::new());
-        for question in before.filter_map(|entry| Question::about(entry, *now)).chain(current) {
-            let question = Question { named: named.to_vec(), ..question };
-            let found = trust
-                .signatures(&question.name, &question.definition)
-                .map_err(doing(format!("read the signatures of {}", question.name)))?;
-            objections.retain(|o| (o.definition, &o.platform) != (question.definition, &question.platform));
-            objections.extend(open(&question, &found.signed, trust.rules()).into_iter().map(|o| Named {
-                definition: question.definition,
-                platform: question.platform.clone(),
-                person: o.person,
-                statement: o.statement,
-            }));
-            let withdrawn = withdrawals.get(&question.image).map(|withdrawal| withdrawal.person.clone());
-            match withdrawn.or_else(|| disputed(&question, &found.signed, trust.rules())) {
-                _ if !defined.contains(&question.definition) => {}
+        for question in released.filter(|question| is_held(&question.platform)).chain(moving) {
+            let withdrawal = named.iter().find(|one| one.withdrawn_image() == Some(question.image));
+            let disputes = judge.disputed(&question).map_err(unreadable(&question))?;
+            match withdrawal.map(|one| &one.person).or(disputes.first().map(|(_, why)| why)) {
                 Some(why) => left_out.push(format!("{}: left out: {why}", question.name)),
                 None => entries.push(judge::entry(&question)),
             }
         }
-        objections.extend(named.iter().filter(|one| one.withdrawn_image().is_some()).cloned());
         entries.sort_by(|a, b| (&a.name, &a.platform).cmp(&(&b.name, &b.platform)));
-        Ok(Content { entries, objections: objections.into_iter().collect(), left_out })
+        Ok(Content { entries, objections: objections(judge, named, recorded)?, left_out })
+    }
+
+    /// Earlier releases did not tie objections to their images, which is no reason to start another snapshot.
+    fn is_said_by(&self, snapshot: &Snapshot) -> bool {
+        let without_ties = self.objections.iter().filter(|one| one.disputed_image().is_none());
+        snapshot.entries == self.entries
+            && (snapshot.objections == self.objections || without_ties.eq(&snapshot.objections))
     }
 
     /// The snapshot with the highest number, if it says this and is not due for renewal.
     pub fn signed_as<'a>(&self, judge: &'a Judge) -> Option<&'a Candidate> {
         let highest = judge.recent.first()?.seen.number;
+        if highest > last_number(judge, 0).ok()? {
+            return None;
+        }
         let same_number = || judge.recent.iter().filter(|one| one.seen.number == highest);
         // Completing a second snapshot of one number would void both.
-        let is_taken = same_number().any(|one| one.is_complete);
+        let is_taken = match same_number().filter(|one| one.is_complete).count() {
+            0 => false,
+            1 => true,
+            _ => return None,
+        };
         same_number().find(|Candidate { snapshot, .. }| {
-            (&snapshot.entries, &snapshot.objections) == (&self.entries, &self.objections)
+            self.is_said_by(snapshot)
                 && (!is_taken || judge.snapshot().is_ok_and(|in_force| in_force == snapshot))
                 && snapshot.created <= judge.now + CLOCK_SLACK
                 && !expiry::of_snapshot(snapshot, &judge.trust.policy, judge.now).is_due
@@ -81,7 +80,54 @@ impl Content {
     }
 }
 
-/// The recorded image of a package and those that snapshots have listed, on every platform: all, or the one with that digest.
+/// The number that the next snapshot must exceed. `seen` is the one that this client remembers.
+pub(crate) fn last_number(judge: &Judge, seen: i64) -> Result<i64> {
+    let numbers = judge.trust.evidence.numbered("snapshots").map_err(doing("read snapshots/"))?;
+    let complete = judge.last_complete().or_else(|| judge.history().ok()?.snapshots().next_back());
+    Ok(freshness::last_number(&numbers, complete.map_or(0, |snapshot| snapshot.number).max(seen)))
+}
+
+fn questions(snapshot: &Snapshot, judge: &Judge) -> impl Iterator<Item = Question> {
+    snapshot.entries.iter().filter_map(|entry| Question::about(entry, judge.now))
+}
+
+fn unreadable(question: &Question) -> impl FnOnce(DirectoryError) -> Failure {
+    doing(format!("read the signatures of {}", question.name))
+}
+
+/// Every withdrawal, and every objection that is not known to be settled.
+fn objections(judge: &Judge, named: &[Named], recorded: Vec<Question>) -> Result<Vec<Named>> {
+    let trust = &judge.trust;
+    // An objection to the version before must outlive its file, too.
+    let before = judge.recent.iter().flat_map(|one| questions(&one.snapshot, judge));
+    let defined: BTreeSet<_> = recorded.iter().map(|question| question.definition).collect();
+    let mut asked = BTreeMap::new();
+    for question in before.filter(|question| !defined.contains(&question.definition)).chain(recorded) {
+        let related = judge.related(&question).map_err(unreadable(&question))?;
+        for one in related.into_iter().chain([Question { named: named.to_vec(), ..question }]) {
+            asked.insert((one.definition, one.image, one.name.clone()), one);
+        }
+    }
+    let counted: BTreeSet<_> =
+        asked.values().map(|question| (question.definition, &question.platform)).collect();
+    let uncounted = named.iter().filter(|one| !counted.contains(&(one.definition, &one.platform)));
+    let mut all: BTreeSet<Named> =
+        uncounted.filter(|one| trust.people.may_object(&one.person, &one.statement)).cloned().collect();
+    for question in asked.values() {
+        let found = trust.signatures(&question.name, &question.definition).map_err(unreadable(question))?;
+        let tie = Named::disputing(&judge::entry(question));
+        for one in open(question, &found.signed, trust.rules()) {
+            all.extend([Named { person: one.person, statement: one.statement, ..tie.clone() }, tie.clone()]);
+        }
+    }
+    let disputed: BTreeSet<Digest> = all.iter().map(|one| one.definition).collect();
+    let is_open_tie = |one: &Named| one.disputed_image().is_some() && disputed.contains(&one.definition);
+    all.extend(named.iter().filter(|one| one.withdrawn_image().is_some() || is_open_tie(one)).cloned());
+    Ok(all.into_iter().collect())
+}
+
+/// The recorded image of a package and those that snapshots have listed, on every platform: all, or the one with
+/// that digest.
 pub fn versions(gate: &Gate, name: &Name, image: Option<Digest>) -> Result<Vec<Entry>> {
     let judge = gate.judge()?;
     let snapshots = judge.history().map_err(doing("read snapshots/"))?.snapshots();

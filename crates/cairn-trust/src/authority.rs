@@ -45,6 +45,7 @@ pub enum Authority {
 pub fn choose(situation: Situation) -> Authority {
     let asks_for_site = situation.gave_site && situation.purpose == Purpose::Check;
     match situation {
+        Situation { chose_tree: true, has_site: false, .. } => Authority::Tree,
         Situation { gave_fingerprint: true, .. } => Authority::Publisher,
         // In a clone, a plain name means the clone's package, whichever mirror serves it.
         Situation { chose_tree: true, image_has_host: false, .. } if !asks_for_site => Authority::Tree,
@@ -73,6 +74,7 @@ mod tests {
             ("clone --from", Tree, PublisherUnderTreeRoot),
             ("clone --from known", Tree, Publisher),
             ("clone --from --root", Publisher, Publisher),
+            ("clone --root", Tree, Tree),
             ("clone host", Tree, Tree),
             ("clone host --from", Tree, PublisherUnderTreeRoot),
             ("clone host known", Publisher, Publisher),

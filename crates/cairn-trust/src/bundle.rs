@@ -7,14 +7,15 @@
 //!
 //! The bundle is not signed. What it holds is checked exactly as in a tree, and a client never unpacks it.
 
+use cairn_core::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 
 const HEAD: &[u8] = b"cairn evidence 1\n";
 
 const MAX_FILES: usize = 1 << 20;
 
-/// Packages that the publisher has taken out of `digests/`, one on a line. The list needs no signature,
-/// because it can only make verdicts worse.
+/// Packages that the publisher has taken out of `digests/`, and definitions with a withdrawn or disputed pin, one
+/// on a line. The list needs no signature, because it can only make verdicts worse.
 pub const DROPPED: &str = "signatures/dropped.txt";
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -50,6 +51,12 @@ impl Bundle {
             bytes.extend(content);
         }
         bytes
+    }
+
+    /// Adds a signature file to the directory of `path`, under a name that no other file has.
+    pub(crate) fn insert_by_hash(&mut self, path: &str, bytes: Vec<u8>) {
+        let (directory, _) = path.rsplit_once('/').unwrap_or_default();
+        self.files.insert(format!("{directory}/{}.sig", Digest::of(&bytes).hex()), bytes);
     }
 
     /// The names in a directory, sorted.

@@ -4,14 +4,13 @@ use crate::bundle::{self, Bundle, DROPPED};
 use crate::directory::{self, DirectoryError, Trust};
 use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
-use crate::history::listed;
+use crate::history::{History, listed};
 use crate::inputs;
-use crate::judge::Judge;
-use crate::statement::Statement;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
+use std::collections::BTreeSet;
 
 /// Everything that a client without the tree needs.
 pub fn bundle(gate: &Gate) -> Result<Bundle> {
@@ -32,6 +31,7 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
         let gone = signed.iter().filter(had).filter(|name| !gate.on(platform).recorded().contains_key(name));
         dropped.extend(gone.map(|name| format!("{}{name}\n", bundle::dropped_prefix(platform))));
     }
+    dropped.extend(on_rejected_pins(gate)?);
     bundle.files.insert(DROPPED.to_owned(), dropped.into_bytes());
     Ok(bundle)
 }
@@ -50,7 +50,11 @@ fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
     }
     for path in paths {
         let bytes = evidence.read(&path, MAX_FILE)?;
-        bundle.files.insert(if bundle::is_path(&path) { path } else { named_by_hash(&path, &bytes) }, bytes);
+        if bundle::is_path(&path) {
+            bundle.files.insert(path, bytes);
+        } else {
+            bundle.insert_by_hash(&path, bytes);
+        }
     }
     for definition in evidence.names(inputs::DIRECTORY)?.iter().filter_map(|hex| Digest::from_hex(hex).ok()) {
         bundle.files.extend(
@@ -60,31 +64,18 @@ fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
     Ok(bundle)
 }
 
-/// Files of `old` that `new` lacks and must not forget: disputes, and objections or withdrawals in snapshots
-/// that no complete one has superseded. `judge` has read `new`.
-pub fn forgotten(old: &Bundle, new: &Bundle, judge: &Judge) -> Vec<(String, Vec<u8>)> {
-    let complete = judge.last_complete().map_or(0, |snapshot| snapshot.number);
-    let objects = |bytes: &[u8]| match judge.trust.keyring.open(bytes, &judge.trust.policy.algorithms, "") {
-        Ok(signed) => match signed.statement {
-            Statement::Dispute(_) => true,
-            Statement::Snapshot(snapshot) => {
-                snapshot.number >= complete
-                    && snapshot.objections.iter().any(|named| !judge.named.contains(named))
-            }
-            _ => false,
-        },
-        Err(_) => false,
-    };
-    let is_signature = |path: &str| path.ends_with(".sig") && !path.starts_with("trust/");
-    let gone =
-        old.files.iter().filter(|(path, bytes)| is_signature(path) && new.files.get(*path) != Some(bytes));
-    gone.filter(|(_, bytes)| objects(bytes))
-        .map(|(path, bytes)| (named_by_hash(path, bytes), bytes.clone()))
-        .collect()
-}
-
-/// Another path in the same directory. The name of a signature file means nothing.
-fn named_by_hash(path: &str, bytes: &[u8]) -> String {
-    let (directory, _) = path.rsplit_once('/').unwrap_or_default();
-    format!("{directory}/{}.sig", Digest::of(bytes).hex())
+/// Lines of [`DROPPED`] for released definitions with a withdrawn or disputed pin, for clients that cannot ask its
+/// publisher. Earlier releases read only names, so a current one is also listed by its package.
+fn on_rejected_pins(gate: &Gate) -> Result<BTreeSet<String>> {
+    let (judge, mut lines) = (gate.judge()?, BTreeSet::new());
+    let current = judge.last_complete().map_or(&[][..], |snapshot| &snapshot.entries);
+    let entries = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
+    for entry in entries.filter(|entry| gate.has_rejected_pin(&entry.definition)) {
+        lines.insert(format!("{}\n", entry.definition));
+        if current.contains(entry) {
+            let prefix = bundle::dropped_prefix(entry.platform.parse().unwrap_or_default());
+            lines.insert(format!("{prefix}{}\n", entry.name));
+        }
+    }
+    Ok(lines)
 }

@@ -4,24 +4,29 @@
 //! trust/policy.toml                                   how many are enough
 //! trust/keys/PERSON/person.toml, *.asc, *.pub         who they are
 //! trust/root/N/root.json, PERSON.KEY.sig              who vouches for all of that
+//! trust/root/N/files/HEX                              a copy of each file that it lists
 //! signatures/GROUP-NAME/DEFINITION/PERSON.KEY.KIND.sig  what people say of a definition
 //! signatures/sets/PERSON.KEY.HASH.sig                 the same, for many definitions at once
-//! snapshots/N/PERSON.KEY.sig                          the whole set at one time
+//! signatures/withdrawals/PERSON.KEY.HASH.sig          images that nobody may use
+//! snapshots/N/PERSON.KEY.HASH.sig                     the whole set at one time
 //! ```
 //!
 //! A directory of signatures belongs to one *definition*, so a dissenting image lies
 //! beside those it contradicts and cannot be overlooked. Names of signature files mean
 //! nothing: who signed what is inside. Files are only ever added, roots included.
 //!
-//! Nothing below `trust/` is used before the newest root document, signed by enough
+//! Nothing below `trust/` is used before a root document, signed by enough
 //! people, has been found to list every file with its hash and no file that is not
 //! there; see [`crate::roots`]. Every file is read once: what was verified is what is
 //! used, whoever writes to the tree meanwhile.
 
+mod chain;
 mod evidence;
 mod files;
 mod signatures;
 
+pub(crate) use chain::find_root;
+pub use chain::first_version;
 pub use evidence::Evidence;
 pub use files::TrustFiles;
 pub use signatures::Found;
@@ -30,7 +35,7 @@ use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
 use crate::people::{Key, People, PeopleError, Person};
 use crate::policy::{Policy, PolicyError};
 use crate::quorum::{Rules, Signed};
-use crate::roots::{self, Signers, Unaccepted};
+use crate::roots::{Signers, Unaccepted};
 use crate::statement::{self, Root, Statement, StatementError};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind};
@@ -41,9 +46,12 @@ use std::path::{Path, PathBuf};
 /// The directory of signed sets.
 pub const SETS: &str = "signatures/sets";
 
+/// The directory of withdrawals and reinstatements.
+pub const WITHDRAWALS: &str = "signatures/withdrawals";
+
 /// The most signature files in a directory; more are refused before any is opened.
 pub fn signature_limit(directory: &str) -> usize {
-    if directory == SETS { 16_384 } else { 256 }
+    if matches!(directory, SETS | WITHDRAWALS) { 16_384 } else { 256 }
 }
 
 /// Why the trusted files are not used.
@@ -56,8 +64,13 @@ pub enum DirectoryError {
     TooLong { path: PathBuf, limit: usize },
     #[error("{path} has more than {limit} signatures", path = path.display())]
     TooMany { path: PathBuf, limit: usize },
+    /// An error that was met before, and is reported again.
     #[error("{0}")]
-    Sets(String),
+    Repeated(String),
+    #[error("{0} has a merge conflict")]
+    Conflict(String),
+    #[error("trust/root has no root with the fingerprint {0}")]
+    OtherRoot(Digest),
     #[error("trust/{0} differs from the signed file only in its line ends (CRLF)")]
     LineEnds(String),
     #[error("trust/root has no root document")]
@@ -106,6 +119,8 @@ pub struct Trust {
     pub root: Root,
     /// To be remembered.
     pub known: KnownRoot,
+    /// The version of a newer root that still lacks signatures.
+    pub pending: Option<i64>,
     /// What the root document lists.
     pub files: TrustFiles,
     /// Where signatures are read from.
@@ -114,42 +129,6 @@ pub struct Trust {
 }
 
 impl Trust {
-    /// Reads `trust/`. `known` is what was accepted before; `None` is a client's first time, which
-    /// takes the newest root on its own word.
-    pub fn load(evidence: &Evidence, known: Option<KnownRoot>, now: i64) -> Result<Trust> {
-        let newest = *root_versions(evidence)?.last().ok_or(DirectoryError::NoRoot)?;
-        let (root, digest) = read_root(evidence, newest)?;
-        let files = TrustFiles::read(evidence)?;
-        files.check(&root)?;
-        let people = files.people()?;
-        let policy = files.policy(&people)?;
-        let keyring = files.keyring(&people, &policy)?;
-        let mut trust = Trust {
-            policy,
-            people,
-            keyring,
-            root,
-            known: KnownRoot { version: newest, digest },
-            files,
-            evidence: evidence.clone(),
-            cache: Default::default(),
-        };
-        match trust.follow(known) {
-            Err(error @ DirectoryError::Root { source: Unaccepted::TooFew { .. }, .. }) => {
-                // While a renewal collects its signatures, the root before it stays in force.
-                let before =
-                    read_root(evidence, newest - 1).ok().filter(|(before, _)| trust.root.renews(before));
-                let Some((root, digest)) = before else { return Err(error) };
-                (trust.root, trust.known) = (root, KnownRoot { version: newest - 1, digest });
-                trust.follow(known).map_err(|_| error)?;
-            }
-            followed => followed?,
-        }
-        let current = roots::check_current(&trust.root, &trust.people, now);
-        current.map_err(|source| DirectoryError::Root { version: trust.root.version, source })?;
-        Ok(trust)
-    }
-
     /// A person's key file, as the root document lists it.
     pub fn key_file(&self, person: &Person, key: &Key) -> &[u8] {
         let path = format!("keys/{}/{}", person.id, key.file);
@@ -160,46 +139,6 @@ impl Trust {
     pub fn rules(&self) -> Rules<'_> {
         let root_threshold = usize::try_from(self.root.threshold).unwrap_or(usize::MAX);
         Rules { policy: &self.policy, people: &self.people, root_threshold }
-    }
-
-    /// Walks from the root that was known to the newest, one signed step at a time.
-    pub(crate) fn follow(&self, known: Option<KnownRoot>) -> Result<()> {
-        let newest = self.known.version;
-        let refused = |version| move |source| DirectoryError::Root { version, source };
-        let Some(known) = known else {
-            let signed = self.root_signers(&self.root)?;
-            return roots::accept(None, &self.root, &signed).map_err(refused(newest));
-        };
-        if known.version > newest {
-            let rollback = Unaccepted::Rollback { known: known.version, number: newest };
-            return Err(refused(newest)(rollback));
-        }
-        // The newest document is in use already and is not read again.
-        let document = |version| match version == newest {
-            true => Ok((self.root.clone(), self.known.digest)),
-            false => read_root(&self.evidence, version),
-        };
-        let (mut last, digest) = document(known.version)?;
-        if digest != known.digest {
-            return Err(DirectoryError::RootReplaced(known.version));
-        }
-        for version in known.version + 1..=newest {
-            let (next, _) = document(version)?;
-            let signed = self.root_signers(&next)?;
-            roots::accept(Some(&last), &next, &signed).map_err(refused(version))?;
-            last = next;
-        }
-        Ok(())
-    }
-
-    fn root_signers(&self, root: &Root) -> Result<Signers> {
-        let found = Found::read(
-            &self.evidence,
-            &root_directory(root.version),
-            &self.keyring,
-            &self.policy.algorithms,
-        )?;
-        Ok(root_signers(&found, root, &self.keyring))
     }
 }
 
@@ -225,6 +164,11 @@ pub fn root_file(version: i64) -> String {
     format!("{}/root.json", root_directory(version))
 }
 
+/// `trust/root/N/files/HEX`, which keeps root N usable while a change to `trust/` waits for signatures.
+pub fn copy_of_file(version: i64, file: &Digest) -> String {
+    format!("{}/files/{}", root_directory(version), file.hex())
+}
+
 /// The versions of `trust/root`, ascending.
 pub fn root_versions(evidence: &Evidence) -> Result<Vec<i64>> {
     evidence.numbered("trust/root")
@@ -234,6 +178,7 @@ pub fn root_versions(evidence: &Evidence) -> Result<Vec<i64>> {
 pub fn read_root(evidence: &Evidence, version: i64) -> Result<(Root, Digest)> {
     let path = evidence.path(&root_file(version));
     let bytes = evidence.read(&root_file(version), MAX_FILE)?;
+    refuse_conflict(&root_file(version), &bytes)?;
     match statement::parse(&bytes).map_err(bad_root(&path))? {
         Statement::Root(root) if root.version == version => Ok((root, Digest::of(&bytes))),
         _ => Err(DirectoryError::BadRoot {
@@ -241,6 +186,13 @@ pub fn read_root(evidence: &Evidence, version: i64) -> Result<(Root, Digest)> {
             problem: format!("is not a root document of version {version}"),
         }),
     }
+}
+
+fn refuse_conflict(path: &str, bytes: &[u8]) -> Result<()> {
+    if bytes.split(|byte| *byte == b'\n').any(|line| line.starts_with(b"<<<<<<< ")) {
+        return Err(DirectoryError::Conflict(path.to_owned()));
+    }
+    Ok(())
 }
 
 fn bad_root(path: &Path) -> impl Fn(StatementError) -> DirectoryError + '_ {
@@ -261,6 +213,13 @@ impl From<&DirectoryError> for Failure {
             DirectoryError::Files { path, .. } => failure
                 .hint(format!("if nobody meant to change it: git checkout -- trust/{path}"))
                 .hint("otherwise: cairn policy propose --threshold K, then enough people: cairn policy sign"),
+            DirectoryError::Conflict(path) => failure
+                .cause("two changes to trust/ were proposed at the same time")
+                .hint(format!("keep the one that was pushed first: git checkout @{{upstream}} -- {path}"))
+                .suggest("policy propose    # one root for the merged trust/"),
+            DirectoryError::OtherRoot(_) => {
+                failure.hint("check the fingerprint; if it is right: git log -- trust/root")
+            }
             DirectoryError::LineEnds(path) => failure
                 .hint(format!("git checkout -- trust/{path}"))
                 .hint("if git converted it, first put the line `* -text` into .gitattributes"),

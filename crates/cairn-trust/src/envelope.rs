@@ -23,7 +23,7 @@ pub use ssh::NAMESPACE as SSH_NAMESPACE;
 use crate::people::{KeyKind, People};
 use crate::policy::Algorithms;
 use crate::quorum::Signed;
-use crate::statement::{self, MAX_SNAPSHOT_BYTES, StatementError};
+use crate::statement::{self, MAX_SNAPSHOT_BYTES, Statement, StatementError};
 use cairn_core::digest::Digest;
 use std::collections::BTreeMap;
 
@@ -50,6 +50,14 @@ pub enum EnvelopeError {
     SharedSecret { first: String, second: String },
     #[error("{0}")]
     Statement(#[from] StatementError),
+}
+
+/// What a signature file claims, without checking who signed it.
+pub fn peek(bytes: &[u8]) -> Option<Statement> {
+    match bytes.first()? {
+        b'{' => statement::parse(bytes.split(|byte| *byte == b'\n').next()?).ok(),
+        _ => statement::parse(&openpgp::take_apart(bytes).ok()?.1).ok(),
+    }
 }
 
 /// Everybody's public keys, ready for use, by fingerprint.

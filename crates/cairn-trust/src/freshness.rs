@@ -6,12 +6,16 @@
 //! neither is used, unless this client has seen one of them before.
 
 use crate::directory::{DirectoryError, Trust};
+use crate::envelope::{self, MAX_FILE};
 use crate::people::Role;
 use crate::quorum::Signed;
 use crate::roots::{self, Seen, Unaccepted};
 use crate::statement::{Snapshot, Statement};
 use cairn_core::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
+
+/// How far the number of a pending snapshot may lie above the one before it.
+pub const MAX_GAP: i64 = 100;
 
 /// Why there is no set to compare an image with.
 #[derive(Debug, thiserror::Error)]
@@ -39,14 +43,26 @@ pub struct Candidate {
 
 /// The snapshots from the highest number down to the first that is complete.
 pub fn recent(trust: &Trust, now: i64) -> Result<Vec<Candidate>, Stale> {
-    let mut all = Vec::new();
-    for number in trust.evidence.numbered("snapshots")?.into_iter().rev() {
+    let (mut all, numbers) = (Vec::new(), trust.evidence.numbered("snapshots")?);
+    for number in numbers.iter().copied().rev() {
         all.extend(candidates(trust, number, Some(now))?);
         if all.iter().any(|candidate| candidate.is_complete) {
             break;
         }
     }
+    if let Some(complete) = all.iter().find(|candidate| candidate.is_complete) {
+        let last = last_number(&numbers, complete.seen.number);
+        all.retain(|candidate| candidate.seen.number <= last);
+    }
     Ok(all)
+}
+
+/// The highest of the ascending `numbers` that small steps lead to from a complete snapshot. Clients never go back,
+/// so nobody may skip ahead alone and use up the numbers.
+pub fn last_number(numbers: &[i64], complete: i64) -> i64 {
+    numbers
+        .iter()
+        .fold(complete, |last, next| if (1..=MAX_GAP).contains(&(next - last)) { *next } else { last })
 }
 
 /// The one of the [`recent`] snapshots that is in force, and what to remember of it. `seen` is what was
@@ -76,6 +92,17 @@ pub fn in_force(
         Some(_) if !accepted.is_empty() => Err(Stale::Two(number)),
         Some(one) => Ok(one),
         None => Err(Stale::Unaccepted { number, source }),
+    }
+}
+
+/// The snapshot that this client remembers, if any file still holds it. Its hash authenticates it.
+pub(crate) fn remembered(Trust { evidence, .. }: &Trust, seen: Seen) -> Option<Snapshot> {
+    let directory = format!("snapshots/{}", seen.number);
+    let read = |name: &String| envelope::peek(&evidence.read(&format!("{directory}/{name}"), MAX_FILE).ok()?);
+    let names = evidence.signature_names(&directory).ok()?;
+    match names.iter().filter_map(read).find(|statement| Digest::of(&statement.to_bytes()) == seen.digest)? {
+        Statement::Snapshot(snapshot) => Some(snapshot),
+        _ => None,
     }
 }
 
@@ -113,4 +140,22 @@ pub fn signer<'a>(
     let counts = key.covers(&signed.digest) && (key.not_before.0..key.not_after.0).contains(&now);
     let good = snapshot.number == number && counts && person.roles.contains(&Role::Maintainer);
     good.then_some((snapshot, person.id.as_str()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stray_directory_cannot_use_up_the_numbers() {
+        for (numbers, complete, last) in [
+            (&[1, 2, 3][..], 1, 3),
+            (&[1, i64::MAX - 1], 1, 1),
+            (&[i64::MAX], 0, 0),
+            (&[1, 101, 202], 1, 101),
+            (&[1, 5000, 5001], 5000, 5001),
+        ] {
+            assert_eq!(last_number(numbers, complete), last, "{numbers:?}");
+        }
+    }
 }

@@ -6,10 +6,12 @@
 mod indexes;
 mod older;
 mod permit;
+mod pinned;
 mod platforms;
 mod published;
 
 pub use permit::{Accept, Permit};
+pub use pinned::ReleasedPin;
 
 use crate::directory::{DirectoryError, Evidence};
 use crate::judge::Judge;
@@ -51,6 +53,10 @@ pub struct Gate {
     dropped: Option<BTreeSet<Name>>,
     /// What each package pins of other publishers.
     pins: BTreeMap<Name, Vec<Pin>>,
+    /// By released definition: a pin that is withdrawn or disputed.
+    rejected_pins: BTreeMap<Digest, Pin>,
+    /// The definitions that have such a pin according to their publisher.
+    dropped_definitions: BTreeSet<Digest>,
     current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
@@ -69,9 +75,10 @@ impl Gate {
     /// Reads the trusted files below `root`, and remembers in `state` what was accepted. `sides` are amd64 and arm64.
     pub fn open(root: &Path, sides: [Side<'_>; 2], state: &StateFile, now: i64) -> Result<Gate> {
         let known = state.read()?;
-        let judge = match Judge::open(&Evidence::tree(root), known.root, known.snapshot, now) {
-            Ok(judge) => {
-                state.remember(&judge, known)?;
+        let evidence = state.memory().complete(&Evidence::tree(root))?;
+        let judge = match Judge::open(&evidence, known.root, known.snapshot, now) {
+            Ok(mut judge) => {
+                state.remember(&mut judge, known)?;
                 Ok(Rc::new(judge))
             }
             Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
@@ -130,6 +137,8 @@ impl Gate {
             platform,
             other: None,
             pins: BTreeMap::new(),
+            rejected_pins: BTreeMap::new(),
+            dropped_definitions: BTreeSet::new(),
             current: RefCell::default(),
             older: RefCell::default(),
             versions: RefCell::default(),
@@ -243,6 +252,7 @@ impl Gate {
             self.check_past(judge, &question, &mut verdict);
         }
         self.inherit_from_pins(&mut verdict, name, None);
+        self.inherit_from_released_pins(&mut verdict, subject.definition);
         self.inherit_from_amd64(&mut verdict, &subject.text);
         inherit_worst(&mut verdict, &subject.needs, |name, _| self.verdict(name));
         // A tree's definitions name the recorded images by construction. A publisher's need not.

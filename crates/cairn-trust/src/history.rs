@@ -44,7 +44,7 @@ impl History {
     }
 }
 
-/// Whether `after` leaves out a package that `before` lists, other than for a new objection.
+/// Whether `after` leaves out a package that `before` lists, other than for a dispute or a new objection.
 pub(crate) fn drops(
     evidence: &Evidence,
     before: &Snapshot,
@@ -55,10 +55,10 @@ pub(crate) fn drops(
     let Some(entry) = listed(before, name, platform) else { return false };
     let is_about_it = |objection: &Named| {
         objection.definition == entry.definition
-            || inputs::text(evidence, &objection.definition)
-                .is_some_and(|text| text.lines().nth(1) == Some(format!("package {name}").as_str()))
+            || inputs::package_of(evidence, &objection.definition).as_ref() == Some(name)
     };
     listed(after, name, platform).is_none()
+        && !after.objections.iter().any(|one| one.disputed_image() == Some(entry.image))
         && !after.objections.iter().any(|new| !before.objections.contains(new) && is_about_it(new))
 }
 

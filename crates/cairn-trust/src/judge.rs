@@ -1,7 +1,11 @@
 //! One image on its own: its signatures ([`crate::quorum`]) and the newest snapshot
 //! ([`crate::freshness`]). [`crate::gate`] adds the images below it.
 
-use crate::directory::{DirectoryError, Evidence, Found, KnownRoot, Trust};
+use crate::bad_news::BadNews;
+use crate::bad_news::disputes::Links;
+use crate::bad_news::memory::Memory;
+use crate::bad_news::withdrawals::{self, Standing};
+use crate::directory::{DirectoryError, Evidence, Found, KnownRoot, Trust, WITHDRAWALS};
 use crate::freshness::{self, Candidate, Stale};
 use crate::history::{self, History};
 use crate::people::KeyKind;
@@ -10,6 +14,7 @@ use crate::quorum::{self, Question, Reason, Rules, Signed, Tally, Vote};
 use crate::roots::{self, Seen, Unaccepted};
 use crate::statement::{Entry, Named, Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
+use cairn_core::digest::Digest;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
@@ -25,8 +30,15 @@ pub struct Judge {
     /// Seconds since 1970.
     pub now: i64,
     seen: Option<Seen>,
-    /// What those name: withdrawals, and objections that stand even if their files are gone.
+    /// The snapshot that was seen, if none is in force.
+    remembered: Option<Snapshot>,
+    /// The objections that recent snapshots name, which stand even if their files are gone, and all withdrawals.
     pub named: Vec<Named>,
+    /// The withdrawals that stand as statements of their own.
+    pub withdrawals: Vec<Standing>,
+    pub(crate) memory: Option<Memory>,
+    pub(crate) links: OnceCell<Links>,
+    bad_news: OnceCell<Result<BadNews, String>>,
     history: OnceCell<Result<History, Stale>>,
 }
 
@@ -45,22 +57,47 @@ impl Judge {
             Err(unreadable) => (Err(unreadable), Vec::new()),
         };
         let named: BTreeSet<Named> = recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
+        let mut named = Vec::from_iter(named);
+        let withdrawals = withdrawals::standing(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
+        withdrawals.iter().for_each(|one| withdrawals::add(&mut named, one.named.clone()));
         Ok(Judge {
+            remembered: seen.filter(|_| fresh.is_err()).and_then(|seen| freshness::remembered(&trust, seen)),
             trust,
             fresh,
             recent,
             now,
             seen,
-            named: named.into_iter().collect(),
+            named,
+            withdrawals,
+            memory: None,
+            links: OnceCell::new(),
+            bad_news: OnceCell::new(),
             history: OnceCell::new(),
         })
     }
 
-    /// The newest complete snapshot, even if it has expired.
+    /// A judge that also sees what has been signed since this one was opened.
+    pub fn reopen(&self) -> Result<Judge, DirectoryError> {
+        let judge = Judge::open(&self.trust.evidence, Some(self.trust.known), self.seen, self.now)?;
+        Ok(Judge { memory: self.memory.clone(), ..judge })
+    }
+
+    /// The withdrawal of this image itself, if one stands.
+    pub fn withdrawal(&self, image: Digest) -> Option<&Named> {
+        self.named.iter().find(|named| named.withdrawn_image() == Some(image))
+    }
+
+    pub(crate) fn bad_news(&self) -> Result<&BadNews, DirectoryError> {
+        let find = || BadNews::find(&self.trust.evidence, self).map_err(|error| error.to_string());
+        self.bad_news.get_or_init(find).as_ref().map_err(|why| DirectoryError::Repeated(why.clone()))
+    }
+
+    /// The last release: the newest snapshot that is complete, or was when this client saw it. It may have expired.
     pub fn last_complete(&self) -> Option<&Snapshot> {
+        let complete = self.recent.iter().find(|one| one.is_complete).map(|one| &one.snapshot);
         self.snapshot()
             .ok()
-            .or_else(|| self.recent.iter().find(|one| one.is_complete).map(|one| &one.snapshot))
+            .or_else(|| complete.into_iter().chain(&self.remembered).max_by_key(|one| one.number))
     }
 
     /// The snapshot in force, or why there is none.
@@ -108,13 +145,28 @@ impl Judge {
         verdict.tally = tally;
         verdict.ignored.extend(self.trust.bad_sets().iter().take(3).cloned());
         (verdict.vote_keys, verdict.votes) = openpgp_votes(&question, &found, rules).into_iter().unzip();
+        self.check_other_definitions(&question, &mut verdict);
         self.check_withdrawals(&question, &mut verdict);
         verdict
     }
 
+    fn check_other_definitions(&self, question: &Question, verdict: &mut Verdict) {
+        match self.disputed_elsewhere(question) {
+            Ok(disputed) => {
+                for (other, why) in disputed {
+                    verdict.lower(
+                        Status::Disputed,
+                        format!("under another definition of {}, {why}", other.name),
+                    );
+                }
+            }
+            Err(unreadable) => verdict.lower(Status::Refused, unreadable),
+        }
+    }
+
     /// One maintainer's signature is enough to withdraw an image.
     fn check_withdrawals(&self, question: &Question, verdict: &mut Verdict) {
-        if let Some(named) = self.named.iter().find(|named| named.withdrawn_image() == Some(question.image)) {
+        if let Some(named) = self.withdrawal(question.image) {
             return verdict.lower(Status::Withdrawn, &named.person);
         }
         let Some(complete) = self.last_complete() else { return };

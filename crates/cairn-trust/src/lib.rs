@@ -16,8 +16,10 @@
 #![forbid(unsafe_code)]
 
 pub mod authority;
+pub mod bad_news;
 pub mod bundle;
 pub mod collect;
+pub mod destination;
 pub mod directory;
 pub mod envelope;
 pub mod expiry;

@@ -1,16 +1,16 @@
 //! Judging somebody else's images from their address and the fingerprint of their root, without a clone.
 //!
 //! ```text
-//! STATE/publishers/HASH/trust.json    the newest root and complete snapshot seen at this address
-//!                       evidence      the last bundle that was accepted, for use offline
+//! STATE/publishers/HASH/trust.json         the newest root and complete snapshot seen at this address
+//!                       trust.objections   the disputes and withdrawals seen there
+//!                       evidence           the last bundle that was accepted, for use offline
 //! ```
 //!
 //! HASH comes from the address, never from anything that the publisher sends. This module uses no network:
 //! the caller downloads the bundle and passes it to [`Publisher::update`].
 
 use crate::bundle::Bundle;
-use crate::collect;
-use crate::directory::{self, DirectoryError, Evidence, KnownRoot};
+use crate::directory::{self, DirectoryError, Evidence};
 use crate::gate::Gate;
 use crate::judge::Judge;
 use crate::trust_state::{StateFile, TrustState};
@@ -62,23 +62,24 @@ impl Publisher {
     /// Judges by a downloaded bundle, and keeps it if it has a snapshot in force. Its newest root must descend
     /// both from the root with that fingerprint and from the one remembered; at least one of them is needed.
     pub fn update(&self, bytes: &[u8], fingerprint: Option<Digest>, now: i64) -> Result<Gate> {
-        let mut bundle =
-            Arc::new(Bundle::parse(bytes).ok_or_else(|| self.refusal("its evidence is damaged"))?);
+        let mut bundle = Bundle::parse(bytes).ok_or_else(|| self.refusal("its evidence is damaged"))?;
+        // cairn never publishes a pending change, so a site that needs a root's copies has been tampered with.
+        bundle.files.retain(|path, _| !(path.starts_with("trust/root/") && path.contains("/files/")));
+        let bundle = Arc::new(bundle);
         let _lock = self.lock().map_err(doing(format!("lock {}", self.directory.display())))?;
         let known = self.state.read()?;
         let mut judge = self.judge(&bundle, fingerprint, known, now)?;
+        self.state.remember(&mut judge, known)?;
         let cached = self.cached().unwrap_or_default();
         if cached != bytes {
-            let forgotten = collect::forgotten(&Bundle::parse(&cached).unwrap_or_default(), &bundle, &judge);
-            if !forgotten.is_empty() {
-                Arc::make_mut(&mut bundle).files.extend(forgotten);
+            // Earlier releases remembered bad news only in the last bundle.
+            if judge.learn(&Evidence::Bundle(Arc::new(Bundle::parse(&cached).unwrap_or_default())))? {
                 judge = self.judge(&bundle, fingerprint, known, now)?;
             }
             if judge.snapshot().is_ok() {
-                write_whole(&self.directory.join("evidence"), &bundle.to_bytes())?;
+                write_whole(&self.directory.join("evidence"), bytes)?;
             }
         }
-        self.state.remember(&judge, known)?;
         Ok(Gate::published(judge))
     }
 
@@ -95,7 +96,7 @@ impl Publisher {
         known: TrustState,
         now: i64,
     ) -> Result<Judge> {
-        let evidence = Evidence::Bundle(bundle.clone());
+        let evidence = self.state.memory().complete(&Evidence::Bundle(bundle.clone()))?;
         let refused = |error: DirectoryError| match error {
             DirectoryError::RootReplaced(_) => self.refusal(error).hint(format!(
                 "only if the team confirms that it has started over: rm -r {}",
@@ -103,21 +104,14 @@ impl Publisher {
             )),
             _ => self.refusal(error),
         };
-        let pinned = fingerprint.map(|digest| self.find_root(&evidence, digest)).transpose()?;
+        let pinned =
+            fingerprint.map(|digest| directory::find_root(&evidence, digest)).transpose().map_err(refused)?;
         let start = known.root.or(pinned).ok_or_else(|| self.unknown())?;
         let judge = Judge::open(&evidence, Some(start), known.snapshot, now).map_err(refused)?;
         if pinned.is_some_and(|pinned| pinned != start) {
             judge.trust.follow(pinned).map_err(refused)?;
         }
         Ok(judge)
-    }
-
-    fn find_root(&self, evidence: &Evidence, digest: Digest) -> Result<KnownRoot> {
-        let versions = directory::root_versions(evidence).map_err(|error| self.refusal(error))?;
-        let matches =
-            |version: &i64| directory::read_root(evidence, *version).is_ok_and(|(_, found)| found == digest);
-        let missing = || self.refusal(format!("it has no root with the fingerprint {digest}"));
-        Ok(KnownRoot { version: versions.into_iter().find(matches).ok_or_else(missing)?, digest })
     }
 
     fn lock(&self) -> std::io::Result<File> {

@@ -48,6 +48,11 @@ pub fn accept(known: Option<&Root>, next: &Root, signed: &Signers) -> Result<(),
     enough("roots that it names", next, signed)
 }
 
+/// Whether as many of a root's people have signed as it asks for.
+pub fn has_threshold(root: &Root, signed: &Signers) -> bool {
+    signers(root, signed) as i64 >= root.threshold
+}
+
 fn enough(whose: &'static str, root: &Root, signed: &Signers) -> Result<(), Unaccepted> {
     let have = signers(root, signed);
     // A root document is refused when it is read if its threshold is below 1.
@@ -56,7 +61,7 @@ fn enough(whose: &'static str, root: &Root, signed: &Signers) -> Result<(), Unac
 }
 
 /// How many people signed. Those who share a secret key are one.
-fn signers(root: &Root, signed: &Signers) -> usize {
+pub(crate) fn signers(root: &Root, signed: &Signers) -> usize {
     let mut groups: Vec<BTreeSet<&Vec<u8>>> = Vec::new();
     for (_, keys) in &root.people {
         let mut secrets: BTreeSet<_> = keys.iter().filter_map(|key| signed.get(key)).collect();

@@ -1,4 +1,4 @@
-//! What a signature says: eight kinds of small JSON documents.
+//! What a signature says: ten kinds of small JSON documents.
 //!
 //! A reproduction is the document that podman and skopeo know ("simple signing"), so
 //! that they verify it without us; what they do not know stands in `optional`:
@@ -14,8 +14,8 @@
 //! ```
 //!
 //! All others are `{"cairn":{"type":KIND,…}}` with KIND one of `maintainer`, `review`,
-//! `dispute`, `settlement`, `snapshot`, `root`, `set`. The reader refuses a member that is
-//! missing, unknown (only `optional` may hold others) or of another type, and every
+//! `dispute`, `settlement`, `withdrawal`, `reinstatement`, `snapshot`, `root`, `set`. The reader refuses a
+//! member that is missing, unknown (only `optional` may hold others) or of another type, and every
 //! document longer than [`MAX_BYTES`] ([`MAX_SNAPSHOT_BYTES`] for a snapshot).
 
 mod read;
@@ -29,7 +29,7 @@ pub use read::{StatementError, parse};
 pub const MAX_BYTES: usize = 64 * 1024;
 /// The most objections that one settlement names: as many as a directory has signatures.
 pub const MAX_SETTLED: usize = 256;
-/// The longest snapshot, root or set in bytes.
+/// The longest snapshot, root, set, withdrawal or reinstatement in bytes.
 pub const MAX_SNAPSHOT_BYTES: usize = 4 * 1024 * 1024;
 
 /// What somebody signed.
@@ -45,6 +45,10 @@ pub enum Statement {
     Dispute(Dispute),
     /// The roots looked into a disagreement: this image is right.
     Settlement(Settlement),
+    /// Nobody may use these images.
+    Withdrawal(Withdrawal),
+    /// These withdrawals should end.
+    Reinstatement(Reinstatement),
     /// The whole set as it is now.
     Snapshot(Snapshot),
     /// The people, their keys and the policy as they are now.
@@ -166,6 +170,28 @@ pub struct Settlement {
     pub timestamp: i64,
 }
 
+/// A maintainer's objection to images, whichever definition gives them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Withdrawal {
+    /// Sorted by image, no two alike.
+    pub entries: Vec<Entry>,
+    /// What users are told.
+    pub reason: String,
+    /// Seconds since 1970.
+    pub timestamp: i64,
+}
+
+/// A maintainer's consent to end withdrawals. Both lists are sorted, no two alike.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Reinstatement {
+    /// The withdrawals, by the digest of the bytes that were signed.
+    pub ends: Vec<Digest>,
+    /// They end for these images only.
+    pub images: Vec<Digest>,
+    /// Seconds since 1970.
+    pub timestamp: i64,
+}
+
 /// Every image of the set at one time.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Snapshot {
@@ -199,7 +225,20 @@ pub struct Named {
 /// such a name, so verifiers that predate withdrawals still read the snapshot.
 const WITHDRAWN: &str = "withdrawn: ";
 
+/// As `person`, this says that `statement` is the image which the objections to that definition are about.
+const DISPUTED: &str = "disputed image";
+
 impl Named {
+    /// Ties the objections to a definition to their image.
+    pub fn disputing(entry: &Entry) -> Named {
+        Named { person: DISPUTED.to_owned(), ..Named::withdrawing(entry, "") }
+    }
+
+    /// The image, if this is such a tie.
+    pub fn disputed_image(&self) -> Option<Digest> {
+        (self.person == DISPUTED).then_some(self.statement)
+    }
+
     /// The maintainers' objection to an image.
     pub fn withdrawing(entry: &Entry, reason: &str) -> Named {
         Named {

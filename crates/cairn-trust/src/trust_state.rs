@@ -6,13 +6,15 @@
 //! ```
 //!
 //! That file belongs to the first package tree that is accepted under it, and records which. Every other tree,
-//! and every application, has `projects/HASH.json` beside it, by the hash of its path.
+//! and every application, has `projects/HASH.json` beside it, by the hash of its path. Each such file has a
+//! companion that ends in `.objections`, for the [`crate::bad_news`] that was seen.
 //!
 //! The default store lies in a cache, which people and programs empty at will: what
 //! protects against a rollback must outlive it. Former versions kept it there; what they
 //! left is moved.
 
-use crate::directory::{Evidence, KnownRoot, Trust};
+use crate::bad_news::memory::Memory;
+use crate::directory::{self, Evidence, KnownRoot, Trust};
 use crate::judge::Judge;
 use crate::roots::Seen;
 use cairn_core::atomic::write_whole;
@@ -92,11 +94,7 @@ impl StateFile {
     /// Keeps what was accepted now, unless another cairn has accepted something newer
     /// meanwhile.
     pub fn keep(&self, accepted: TrustState) -> Result<()> {
-        let directory = self.file.parent().unwrap_or(Path::new("."));
-        fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
-        let lock = File::open(directory).map_err(doing(format!("open {}", directory.display())))?;
-        flock(&lock, FlockOperation::LockExclusive)
-            .map_err(doing(format!("lock {}", directory.display())))?;
+        let _lock = lock_beside(&self.file)?;
         if self.owner().is_some_and(|owner| Some(owner) != self.tree) {
             return Err(Failure::failed(format!("another tree has just taken {}", self.file.display()))
                 .hint("run the command again"));
@@ -113,11 +111,30 @@ impl StateFile {
         }
     }
 
-    /// Keeps the root and the complete snapshot that a judge accepted. `known` is what it was opened with.
-    pub(crate) fn remember(&self, judge: &Judge, known: TrustState) -> Result<()> {
+    pub(crate) fn memory(&self) -> Memory {
+        Memory(self.file.with_extension("objections"))
+    }
+
+    /// Keeps the root, the complete snapshot and the bad news that a judge accepted. It was opened with `known`.
+    pub(crate) fn remember(&self, judge: &mut Judge, known: TrustState) -> Result<()> {
         let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
         let accepted = TrustState { root: Some(judge.trust.known), snapshot };
-        self.update(accepted, known)
+        self.update(accepted, known)?;
+        judge.memory = Some(self.memory());
+        // If the signatures cannot be listed, every verdict says so.
+        judge.bad_news().map_or(Ok(()), |news| judge.remember(&news.files))
+    }
+
+    /// Fails unless the tree's root follows from the one with this fingerprint. It is remembered, so whatever reads
+    /// the tree afterwards is held to it.
+    pub fn require_root(&self, tree: &Path, fingerprint: Digest) -> Result<()> {
+        let (evidence, known) = (Evidence::tree(tree), self.read()?);
+        let root = directory::find_root(&evidence, fingerprint).and_then(|given| {
+            // Expiry is left to the command, which may be the one that says how to renew.
+            let trust = Trust::load(&evidence, known.root.or(Some(given)), 0)?;
+            trust.follow(Some(given)).map(|()| trust.known)
+        });
+        self.update(TrustState { root: Some(root.map_err(|error| Failure::from(&error))?), ..known }, known)
     }
 
     /// The trusted files, followed from the root that was known here. The newest root is remembered.
@@ -150,6 +167,15 @@ impl TrustState {
             tree: tree.map(|tree| tree.to_string()),
         })
     }
+}
+
+/// Locks the directory of a file, and makes it if necessary.
+pub(crate) fn lock_beside(file: &Path) -> Result<File> {
+    let directory = file.parent().unwrap_or(Path::new("."));
+    fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
+    let lock = File::open(directory).map_err(doing(format!("open {}", directory.display())))?;
+    flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", directory.display())))?;
+    Ok(lock)
 }
 
 /// Nothing, if there is no file.

@@ -20,10 +20,10 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Tree};
 use cairn_publish::outgoing::{self, Selection};
 use cairn_sign::policy::Proposal;
-use cairn_trust::directory::Trust;
-use cairn_trust::expiry;
+use cairn_trust::directory::{Evidence, Trust};
 use cairn_trust::gate::{Gate, NO_SIGNERS, Side};
 use cairn_trust::trust_state::StateFile;
+use cairn_trust::{destination, expiry};
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
@@ -55,7 +55,39 @@ impl Workspace {
         let [amd64, arm64] = sides.map(|(tree, digests)| {
             verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
         });
-        Ok(Gate::open(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?.into_platform(self.platform()))
+        let mut gate = Gate::open(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
+        // The publishers have just been asked, and any trouble with them has been reported.
+        verdicts::follow_pins(
+            &Publishers { download: Download::Never, report: &|_: &str| {}, ..from },
+            &mut gate,
+        );
+        Ok(gate.into_platform(self.platform()))
+    }
+
+    /// The gate for publishing over earlier evidence. It fails unless the tree carries on from that evidence, and it
+    /// knows the bad news there.
+    pub fn catch_up(&self, gate: Gate, published: &Evidence) -> Result<Gate> {
+        destination::check(published, &gate)?;
+        if !gate.judge().map_or(Ok(false), |judge| judge.learn(published))? {
+            return Ok(gate);
+        }
+        self.ui.warn("the destination has disputes or withdrawals that this tree lacks; they stay published");
+        self.gate()
+    }
+
+    /// Holds the project to the fingerprint from `--root`, for this command and all later ones.
+    pub fn require_root(&self, site: &SiteOptions) -> Result<()> {
+        site.fingerprint()?
+            .map_or(Ok(()), |fingerprint| self.state()?.require_root(self.root()?, fingerprint))
+    }
+
+    /// Fails if the project is merely the tree that cairn was installed with, whose `trust/` nobody means to change.
+    pub fn require_chosen(&self) -> Result<()> {
+        if self.is_chosen() {
+            return Ok(());
+        }
+        Err(Failure::usage("not in a cairn tree or an application, so there is no trust/ to change")
+            .hint("cd into your team's clone, or add --tree DIR"))
     }
 
     /// The client for publishers, which asks the places in `site` first.

@@ -77,6 +77,10 @@ pub fn run(opened: Workspace, command: &Command, output: Output) -> Result<ExitC
 
 #[cfg(feature = "whole")]
 fn run_extended(workspace: &Workspace, command: &ExtendedCommand, output: Output) -> Result<()> {
+    workspace.require_root(&cairn_workspace::trust::SiteOptions {
+        from: Vec::new(),
+        root: command.clone_root(),
+    })?;
     match command {
         ExtendedCommand::Status(args) => status::run(workspace, args, output),
         ExtendedCommand::Withdraw(args) => sign::withdraw(workspace, args, output),

@@ -154,8 +154,12 @@ class Pins(ApplicationTest):
         self.world.cairn("ada", "withdraw", TOP, "--reason=broken")
         self.world.publish()
         self.assertIn("broken", self.cairn("verify", ".", status=4))
+        published = ["verify", "--from", self.root / "site", "--root", self.cairn("policy", "show").split()[2]]
+        self.assertIn("broken", by("stranger", *published, status=4))
         by("bob", "sign", ".", status=1)
         by("bob", "publish", self.root / "site", ".", status=4)
+        (self.world.site / "evidence.gz").unlink()
+        self.assertIn("its publisher reports", by("cut-off", *published, status=4))
         shutil.rmtree(self.dir / "trust")
         shutil.copytree(self.world.tree / "trust", self.dir / "trust")
         self.cairn("policy", "show", status=4)

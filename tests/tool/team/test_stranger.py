@@ -97,6 +97,14 @@ class Site(unittest.TestCase):
                 self.assertIn(f"blobs/sha256/{team.image()[7:]}", archive.getnames())
         team.run("ada", f"cairn withdraw app --as ada && {push}", 4)
         self.assertIn("withdrawn", team.run("flat", f"cairn verify {image}@{team.image()}", 4))
+        # bob has not pulled the withdrawal.
+        team.run("bob", push.replace(" app", " ssl"))
+        self.assertIn("withdrawn", team.run("uma", f"cairn verify {image}@{team.image()} --root {team.fingerprint}", 4))
+        # The registry can no longer move the tag.
+        tag = WORK / "registry/docker/registry/v2/repositories/nested/cairn-evidence/_manifests/tags/latest/index"
+        shutil.rmtree(tag)
+        tag.touch()
+        self.assertIn("do not learn", team.run("ada", f"cairn push http://127.0.0.1:{port}/nested ssl", 1))
 
 
 class Release(unittest.TestCase):

@@ -58,14 +58,16 @@ fn from_registry(store: &Store, url: &str) -> Result<Vec<u8>, String> {
     decompress(&copy.path().join("blobs/sha256").join(layer.hex()))
 }
 
-fn only_layer(manifest: &[u8]) -> Option<Digest> {
+/// The layer that holds the bundle, if the manifest is one that `cairn push` writes.
+pub fn only_layer(manifest: &[u8]) -> Option<Digest> {
     let manifest = Value::parse(manifest).ok()?;
     let [layer] = manifest.get("layers")?.as_array()? else { return None };
     let layer = Descriptor::read(layer);
     if layer.size()? <= MAX_BYTES { layer.digest() } else { None }
 }
 
-fn decompress(path: &Path) -> Result<Vec<u8>, String> {
+/// The bundle in a file such as `evidence.gz`.
+pub fn decompress(path: &Path) -> Result<Vec<u8>, String> {
     if !path.is_file() {
         return Err("it has no file evidence.gz".to_owned());
     }

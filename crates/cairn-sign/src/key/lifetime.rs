@@ -163,6 +163,8 @@ fn latest_time(statement: &Statement) -> i64 {
         Statement::Maintainer(said) | Statement::Review(said) => said.timestamp,
         Statement::Dispute(said) => said.timestamp,
         Statement::Settlement(said) => said.timestamp,
+        Statement::Withdrawal(said) => said.timestamp,
+        Statement::Reinstatement(said) => said.timestamp,
         Statement::Snapshot(said) => said.created,
         Statement::Set(entries) => entries.iter().map(latest_time).max().unwrap_or(i64::MAX),
         Statement::Root(_) => i64::MAX,

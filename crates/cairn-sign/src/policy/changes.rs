@@ -4,12 +4,16 @@ use super::Proposal;
 use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::text::{count, visible_line};
+use cairn_trust::envelope::{self, MAX_FILE};
 use cairn_trust::people::{Person, Role};
 use cairn_trust::statement::{Root, Statement};
 use std::collections::{BTreeMap, BTreeSet};
 
+const LOST_KEY: &str = "Warning: every root must sign each change, so one lost key is final: the team would have to \
+                        start over with a new fingerprint. Add another person, or a spare key for each.";
+
 /// Finds an earlier version of a file of the tree by its path and hash.
-type Earlier<'a> = &'a dyn Fn(&str, Digest) -> Option<Vec<u8>>;
+pub(super) type Earlier<'a> = &'a dyn Fn(&str, Digest) -> Option<Vec<u8>>;
 
 impl Proposal {
     /// Compares with the accepted root, never with an unsigned one. A file whose earlier version cannot be found
@@ -28,13 +32,16 @@ impl Proposal {
         lines.extend(section("Who signs roots:", accepted.map(signers), &signers(root)));
         let old: BTreeMap<String, Digest> = accepted.iter().flat_map(|before| before.files.clone()).collect();
         let new: BTreeMap<String, Digest> = root.files.iter().cloned().collect();
+        let copies =
+            accepted.map(|before| self.files.as_listed(&self.evidence, before).0).unwrap_or_default();
         let paths: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
         for path in paths.into_iter().filter(|path| old.get(*path) != new.get(*path)) {
             let Some(bytes) = self.files.0.get(path) else {
                 lines.push(format!("trust/{path} is removed."));
                 continue;
             };
-            let before = old.get(path).and_then(|digest| earlier(&format!("trust/{path}"), *digest));
+            let before =
+                copies.get(path).cloned().or_else(|| earlier(&format!("trust/{path}"), *old.get(path)?));
             let heading = match accepted {
                 None => format!("trust/{path}:"),
                 Some(_) if old.contains_key(path) => format!("trust/{path} has changed:"),
@@ -46,6 +53,7 @@ impl Proposal {
                 &self.describe(path, bytes),
             ));
         }
+        lines.extend(self.ended_objections(|path| old.get(path) != new.get(path)));
         lines.extend(self.shortages(root));
         lines.iter().map(visible_line).collect()
     }
@@ -66,6 +74,25 @@ impl Proposal {
         } else {
             vec![Digest::of(bytes).to_string()]
         }
+    }
+
+    /// Disputes and withdrawals that stop counting because their keys are revoked.
+    fn ended_objections(&self, has_changed: impl Fn(&str) -> bool) -> Vec<String> {
+        let describe = |path: &String| {
+            let bytes = self.evidence.read(path, MAX_FILE).ok()?;
+            let kind = match envelope::peek(&bytes)? {
+                Statement::Dispute(_) => "dispute",
+                Statement::Withdrawal(_) => "withdrawal",
+                _ => return None,
+            };
+            let signed = self.keyring.open(&bytes, &self.policy.algorithms, path).ok()?;
+            let (Person { id, .. }, key) = self.people.owner(&signed.fingerprint)?;
+            let is_affected =
+                has_changed(&format!("keys/{id}/person.toml")) || has_changed(&key.kept_list(id, 1));
+            (is_affected && !key.covers(&signed.digest))
+                .then(|| format!("Note: this voids {id}'s {kind} in {path}."))
+        };
+        self.evidence.signature_paths().unwrap_or_default().iter().filter_map(describe).collect()
     }
 
     /// Thresholds that the remaining people cannot reach.
@@ -97,6 +124,9 @@ impl Proposal {
                 format!("Note: new images need {need} {what}, and the team has {have}.")
             })
             .collect();
+        if root.threshold == root.people.len() as i64 && root.people.iter().any(|(_, keys)| keys.len() == 1) {
+            lines.push(LOST_KEY.to_owned());
+        }
         let majority = root.people.len() as i64 / 2 + 1;
         if root.threshold < majority {
             lines.push(format!("Note: the roots' threshold is not a majority. For one: cairn policy propose --threshold {majority}"));

@@ -5,6 +5,7 @@
 
 use super::Session;
 use crate::signature_file::write;
+use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use cairn_trust::quorum::{Objection, Signed, open};
@@ -39,6 +40,7 @@ impl Session<'_> {
                 *other == got && kinds[0] == kinds[1] && open.contains(&format!("{me} {}", signed.digest))
             };
             if objections.iter().any(|o| same(&o)) {
+                self.restore_lost_files()?;
                 return Ok(None);
             }
         }
@@ -60,6 +62,25 @@ impl Session<'_> {
             statement,
         )?;
         self.written += 1;
+        self.gate.judge()?.remember_signed(&format!("{directory}/{name}"), statement)
+    }
+
+    /// The same under a name that depends on the statement and the time, so that git can merge any two branches.
+    pub(super) fn add_to(&mut self, directory: &str, kind: &str, statement: &Statement) -> Result<()> {
+        let hash = Digest::of(&[&statement.to_bytes()[..], &self.now.to_be_bytes()].concat());
+        self.write_in(directory, &self.signer.file_name(&format!("{:.16}.{kind}", hash.hex())), statement)
+    }
+
+    /// Puts back the disputes and withdrawals that this machine has seen and the tree lacks.
+    pub(super) fn restore_lost_files(&self) -> Result<()> {
+        for (path, bytes) in self.gate.judge()?.lost_files() {
+            let file = self.trust.evidence.path(path);
+            if std::fs::read(&file).ok().as_ref() != Some(bytes) {
+                write_whole(&file, bytes)?;
+                self.output
+                    .note(&format!("{path} is restored: it was seen here before, and the tree lacked it"));
+            }
+        }
         Ok(())
     }
 }

@@ -4,35 +4,55 @@
 //! the image again.
 
 use super::Session;
-use cairn_core::failure::{Failure, Result};
-use cairn_trust::quorum::{Question, objections};
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_trust::directory::signature_directory;
+use cairn_trust::people::Role;
+use cairn_trust::quorum::{CLOCK_SLACK, Objection, Question, objections};
 use cairn_trust::statement::{Settlement, Statement};
 use cairn_trust::subject::Subject;
 
 impl Session<'_> {
-    /// Settles the package for `image`; says what it settles.
-    pub fn settlement(&mut self, subject: &Subject, image: &str) -> Result<Statement> {
+    /// Signs that `image` is right, for the package's definition and for each other one under which it is disputed.
+    pub fn settle(&mut self, subject: &Subject, image: &str) -> Result<()> {
         let image = image.parse().map_err(|_| Failure::usage(format!("{image} is not an image digest")))?;
-        let found = self.signatures(subject)?;
+        self.needs(Role::Root)?;
+        let judge = self.gate.judge()?;
         // What a snapshot names is settled, too, if its file is gone.
-        let named = self.gate.judge()?.named.clone();
-        let question = Question { named, ..subject.question(image, self.now) };
-        let raised = objections(&question, &found.signed, self.trust.rules());
-        for objection in &raised {
-            self.output.note(&format!("{}: settles: {objection}", subject.name));
+        let question = Question { named: judge.named.clone(), ..subject.question(image, self.now) };
+        let others = judge.disputed_elsewhere(&question).map_err(doing("read signatures/"))?;
+        for (other, _) in &others {
+            let settlement = Statement::Settlement(self.settlement(other)?);
+            self.add_to(&signature_directory(&other.name, &other.definition), "settlement", &settlement)?;
         }
-        if raised.is_empty() {
+        // An older image is not what the current definition gives.
+        if !others.is_empty() && subject.image != Some(image) {
+            (self.signed)(subject, "settlement");
+            return Ok(());
+        }
+        let settlement = self.settlement(&question)?;
+        if settlement.settles.is_empty() && others.is_empty() {
             self.output.note(&format!("{}: nobody objects to {image}", subject.name));
         }
-        let mut settles: Vec<String> = raised.iter().map(cairn_trust::quorum::Objection::name).collect();
+        self.write(subject, "settlement", &Statement::Settlement(settlement))
+    }
+
+    /// Says what it settles.
+    fn settlement(&self, question: &Question) -> Result<Settlement> {
+        let Question { name, definition, platform, image, .. } = question.clone();
+        let found = self.trust.signatures(&name, &definition).map_err(doing("read signatures/"))?;
+        let raised = objections(question, &found.signed, self.trust.rules());
+        raised.iter().for_each(|objection| self.output.note(&format!("{name}: settles: {objection}")));
+        let mut settles: Vec<String> = raised.iter().map(Objection::name).collect();
         settles.sort();
         settles.dedup();
-        Ok(Statement::Settlement(Settlement {
-            definition: subject.definition,
-            platform: subject.platform.to_string(),
-            image,
-            settles,
-            timestamp: self.now,
-        }))
+        // Clients remember the one that this replaces, and take the newer of the two.
+        let own = found.signed.iter().filter(|one| one.fingerprint == self.signer.key.fingerprint);
+        let timestamp = own.fold(self.now, |time, one| match &one.statement {
+            Statement::Settlement(said) if said.timestamp < self.now + CLOCK_SLACK => {
+                time.max(said.timestamp + 1)
+            }
+            _ => time,
+        });
+        Ok(Settlement { definition, platform, image, settles, timestamp })
     }
 }

@@ -1,49 +1,65 @@
-//! `cairn sign --snapshot` and `cairn withdraw`: signing the pending snapshot, or the next one.
+//! `cairn sign --snapshot`: signing the pending snapshot, or the next one.
 
 use super::Session;
-use crate::snapshot::Content;
+use crate::snapshot::{Content, hold, last_number};
 use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::freshness::{Candidate, Stale};
 use cairn_trust::inputs;
+use cairn_trust::judge::Judge;
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Entry, Named, Snapshot, Statement};
+use cairn_trust::quorum::{Question, decide};
+use cairn_trust::statement::{Named, Snapshot, Statement};
 use cairn_trust::trust_state::TrustState;
 
 impl Session<'_> {
     /// Signs what the tree says now. Returns the snapshot.
     pub fn snapshot(&mut self, memory: TrustState) -> Result<Snapshot> {
         let gate = self.gate;
-        self.sign_snapshot(&gate.judge()?.named, memory)
+        self.sign_tree(&gate.judge()?.named, memory)
     }
 
-    /// Signs a snapshot that withdraws these images or, without a reason, no longer does.
-    pub fn withdraw(
-        &mut self,
-        images: &[Entry],
-        reason: Option<&str>,
-        memory: TrustState,
-    ) -> Result<Snapshot> {
-        let mut named = self.gate.judge()?.named.clone();
-        for entry in images {
-            let is_about_it = |one: &Named| one.withdrawn_image() == Some(entry.image);
-            match reason {
-                Some(_) if named.iter().any(is_about_it) => {}
-                Some(reason) => named.push(Named::withdrawing(entry, reason)),
-                None => named.retain(|one| !is_about_it(one)),
-            }
-        }
-        self.sign_snapshot(&named, memory)
-    }
-
-    fn sign_snapshot(&mut self, named: &[Named], memory: TrustState) -> Result<Snapshot> {
+    pub(super) fn sign_tree(&mut self, named: &[Named], memory: TrustState) -> Result<Snapshot> {
         self.needs(Role::Maintainer)?;
-        let (gate, policy) = (self.gate, &self.trust.policy);
-        let (judge, newest) = (gate.judge()?, self.newest_number(memory)?);
         self.refuse_broken()?;
+        // The votes of this very session count.
+        let judge = self.gate.judge()?.reopen().map_err(|error| Failure::from(&error))?;
+        let held = hold::lagging(self.gate, &judge)?;
+        for platform in &held {
+            self.output.note(&format!(
+                "{platform} keeps its released images until each changed package has a vote there."
+            ));
+        }
+        let snapshot = self.sign_content(Content::holding(self.gate, &judge, named, &held)?, memory)?;
+        self.warn_of_other_platform(&judge, &snapshot);
+        Ok(snapshot)
+    }
+
+    /// Warns if the snapshot is now complete, and lists an image for the other platform that lacks signatures.
+    fn warn_of_other_platform(&self, judge: &Judge, snapshot: &Snapshot) {
+        let signers =
+            judge.recent.iter().filter(|one| one.snapshot == *snapshot).flat_map(|one| &one.signers);
+        let others = signers.filter(|person| **person != self.signer.person.id).count();
+        let is_short = |one: &Question| {
+            let found = judge.trust.signatures(&one.name, &one.definition).unwrap_or_default();
+            decide(one, &found.signed, judge.trust.rules()).is_err()
+        };
+        let entries = snapshot.entries.iter().filter(|entry| entry.platform != self.gate.platform().as_str());
+        if others + 1 >= judge.trust.policy.snapshot.threshold as usize
+            && let Some(one) = entries.filter_map(|entry| Question::about(entry, self.now)).find(is_short)
+        {
+            let Question { name, platform, .. } = one;
+            self.output.warn(&format!(
+                "{name} lacks signatures for {platform}; follow cairn status before you publish"
+            ));
+        }
+    }
+
+    pub(super) fn sign_content(&mut self, content: Content, memory: TrustState) -> Result<Snapshot> {
+        let (judge, policy, next) = (self.gate.judge()?, &self.trust.policy, self.next_number(memory)?);
         self.keep_definitions()?;
-        let content = Content::of(gate, named)?;
+        self.restore_lost_files()?;
         content.left_out.iter().for_each(|why| self.output.note(why));
         let is_new = |one: &&Named| judge.last_complete().is_none_or(|last| !last.objections.contains(one));
         for one in content.objections.iter().filter(is_new).filter(|one| one.withdrawn_image().is_some()) {
@@ -57,13 +73,7 @@ impl Session<'_> {
                 let Content { entries, objections, .. } = content;
                 let expires = self.now + i64::from(policy.maximum_age.snapshot_days) * DAY;
                 (
-                    Snapshot {
-                        number: newest.saturating_add(1),
-                        created: self.now,
-                        expires,
-                        entries,
-                        objections,
-                    },
+                    Snapshot { number: next, created: self.now, expires, entries, objections },
                     Default::default(),
                 )
             }
@@ -76,30 +86,32 @@ impl Session<'_> {
             policy.snapshot.threshold,
             date::show(expires)
         );
-        self.write_in(
-            &format!("snapshots/{number}"),
-            &self.signer.file_name("snapshot"),
-            &Statement::Snapshot(snapshot.clone()),
-        )?;
+        let statement = Statement::Snapshot(snapshot.clone());
+        let signed = self.trust.snapshot(number).map_err(doing("read snapshots/"))?.signed;
+        if !signed
+            .iter()
+            .any(|one| one.fingerprint == self.signer.key.fingerprint && one.statement == statement)
+        {
+            self.add_to(&format!("snapshots/{number}"), "snapshot", &statement)?;
+        }
         self.output.note(&progress);
         Ok(snapshot)
     }
 
-    fn newest_number(&self, memory: TrustState) -> Result<i64> {
-        if let Err(unreadable @ Stale::Unreadable(_)) = self.gate.judge()?.snapshot() {
+    fn next_number(&self, memory: TrustState) -> Result<i64> {
+        let judge = self.gate.judge()?;
+        if let Err(unreadable @ Stale::Unreadable(_)) = judge.snapshot() {
             return Err(doing("read snapshots/")(unreadable));
         }
-        let newest =
-            self.trust.evidence.numbered("snapshots").map_err(doing("read snapshots/"))?.pop().unwrap_or(0);
-        if let Some(seen) = memory.snapshot.filter(|seen| seen.number > newest) {
-            return Err(Failure::failed(format!(
-                "snapshot {} was seen here, and the tree lacks it",
-                seen.number
-            ))
-            .cause("it may name objections that must not be forgotten")
-            .hint(format!("git pull, or bring snapshots/{} back", seen.number)));
+        let seen = memory.snapshot.map_or(0, |seen| seen.number);
+        if seen > judge.last_complete().map_or(0, |snapshot| snapshot.number) {
+            return Err(Failure::failed(format!("snapshot {seen} was seen here, and the tree lacks it"))
+                .cause("it may name objections that must not be forgotten")
+                .hint(format!("git pull, or bring snapshots/{seen} back")));
         }
-        Ok(newest)
+        last_number(judge, seen)?
+            .checked_add(1)
+            .ok_or_else(|| Failure::failed("the snapshot numbers are used up"))
     }
 
     fn refuse_broken(&self) -> Result<()> {

@@ -2,10 +2,12 @@
 
 use super::{DirectoryError, Result};
 use crate::bundle::Bundle;
+use crate::envelope::MAX_FILE;
 use crate::people::is_file as is_trusted_name;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use rustix::fs::{Mode, OFlags};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
@@ -16,6 +18,8 @@ use std::sync::Arc;
 pub enum Evidence {
     Tree(PathBuf),
     Bundle(Arc<Bundle>),
+    /// Other evidence, and the remembered signature files that it lacks.
+    Completed(Box<Evidence>, Arc<Bundle>),
 }
 
 impl Evidence {
@@ -23,11 +27,31 @@ impl Evidence {
         Evidence::Tree(root.to_owned())
     }
 
+    pub(crate) fn with(&self, lost: Bundle) -> Evidence {
+        Evidence::Completed(Box::new(self.clone()), Arc::new(lost))
+    }
+
+    /// Those of the signature files that are not in their directories here, under any name.
+    pub(crate) fn lacking(&self, mut wanted: Bundle) -> Bundle {
+        let hashes = |directory: &String| -> BTreeSet<Digest> {
+            let names = self.signature_names(directory).unwrap_or_default();
+            let files = names.iter().flat_map(|name| self.read(&format!("{directory}/{name}"), MAX_FILE));
+            files.map(|bytes| Digest::of(&bytes)).collect()
+        };
+        let mut here = BTreeMap::new();
+        wanted.files.retain(|path, bytes| {
+            let (directory, _) = path.rsplit_once('/').unwrap_or_default();
+            !here.entry(directory.to_owned()).or_insert_with_key(hashes).contains(&Digest::of(bytes))
+        });
+        wanted
+    }
+
     /// A path as messages show it.
     pub fn path(&self, path: &str) -> PathBuf {
         match self {
             Evidence::Tree(root) => root.join(path),
             Evidence::Bundle(_) => path.into(),
+            Evidence::Completed(base, _) => base.path(path),
         }
     }
 
@@ -36,6 +60,11 @@ impl Evidence {
         match self {
             Evidence::Tree(root) => names(&root.join(directory)),
             Evidence::Bundle(bundle) => Ok(bundle.names(directory)),
+            Evidence::Completed(base, lost) => {
+                let names: BTreeSet<String> =
+                    base.names(directory)?.into_iter().chain(lost.names(directory)).collect();
+                Ok(names.into_iter().collect())
+            }
         }
     }
 
@@ -43,6 +72,9 @@ impl Evidence {
     pub fn read(&self, path: &str, limit: usize) -> Result<Vec<u8>> {
         match self {
             Evidence::Tree(root) => read(&root.join(path), limit),
+            Evidence::Completed(base, lost) => {
+                lost.files.get(path).cloned().map_or_else(|| base.read(path, limit), Ok)
+            }
             Evidence::Bundle(bundle) => match bundle.files.get(path) {
                 Some(bytes) if bytes.len() <= limit => Ok(bytes.clone()),
                 Some(_) => Err(DirectoryError::TooLong { path: path.into(), limit }),
@@ -79,7 +111,7 @@ impl Evidence {
 
     /// The path of every signature file in `signatures/` and `snapshots/`.
     pub fn signature_paths(&self) -> Result<Vec<String>> {
-        let mut directories = vec![super::SETS.to_owned()];
+        let mut directories = vec![super::SETS.to_owned(), super::WITHDRAWALS.to_owned()];
         directories.extend(self.numbered("snapshots")?.iter().map(|number| format!("snapshots/{number}")));
         for name in self.signed_packages()? {
             let definitions = self.signed_definitions(&name)?;

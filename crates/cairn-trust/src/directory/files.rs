@@ -1,6 +1,6 @@
 //! The policy, the people and their keys: what a root document lists.
 
-use super::{DirectoryError, Evidence, Result};
+use super::{DirectoryError, Evidence, Result, copy_of_file, refuse_conflict};
 use crate::envelope::Keyring;
 use crate::people::{Key, People, Person, is_file as is_trusted_name};
 use crate::policy::Policy;
@@ -19,9 +19,24 @@ pub struct TrustFiles(pub BTreeMap<String, Vec<u8>>);
 impl TrustFiles {
     /// Reads them as they are, signed or not.
     pub fn read(evidence: &Evidence) -> Result<TrustFiles> {
-        let read =
-            |path: String| Ok((path.clone(), evidence.read(&format!("trust/{path}"), MAX_TRUST_FILE)?));
+        let read = |path: String| {
+            let in_tree = format!("trust/{path}");
+            let bytes = evidence.read(&in_tree, MAX_TRUST_FILE)?;
+            refuse_conflict(&in_tree, &bytes).map(|()| (path, bytes))
+        };
         Ok(TrustFiles(list(evidence)?.into_iter().map(read).collect::<Result<_>>()?))
+    }
+
+    /// The files as a root lists them, taken from these or else from its copies. What neither has is left out.
+    pub fn as_listed(&self, evidence: &Evidence, root: &Root) -> TrustFiles {
+        let find = |(path, digest): &(String, Digest)| {
+            let is_right = |bytes: &Vec<u8>| Digest::of(bytes) == *digest;
+            let copy =
+                || evidence.read(&copy_of_file(root.version, digest), MAX_TRUST_FILE).ok().filter(is_right);
+            Some((path.clone(), self.0.get(path).cloned().filter(is_right).or_else(copy)?))
+        };
+        let plain = root.files.iter().filter(|(path, _)| path.split('/').all(is_trusted_name));
+        TrustFiles(plain.filter_map(find).collect())
     }
 
     /// What a root document says of them.

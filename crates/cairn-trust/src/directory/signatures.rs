@@ -112,13 +112,14 @@ impl Trust {
         self.sets().map_or(&[], |sets| &sets.bad)
     }
 
-    fn open_all(&self, directory: &str) -> Result<Found> {
+    /// The signatures in any directory.
+    pub fn open_all(&self, directory: &str) -> Result<Found> {
         Found::read(&self.evidence, directory, &self.keyring, &self.policy.algorithms)
     }
 
     fn sets(&self) -> Result<&Sets> {
         let sets = self.cache.sets.get_or_init(|| self.read_sets().map_err(|error| error.to_string()));
-        sets.as_ref().map_err(|why| DirectoryError::Sets(why.clone()))
+        sets.as_ref().map_err(|why| DirectoryError::Repeated(why.clone()))
     }
 
     fn read_sets(&self) -> Result<Sets> {

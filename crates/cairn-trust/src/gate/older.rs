@@ -54,24 +54,13 @@ impl Gate {
     }
 
     /// For a recorded image that seems only to lack signatures: editing the tree must not make a
-    /// disputed, withdrawn or older image look like a new one.
+    /// withdrawn or older image look like a new one.
     pub(super) fn check_past(&self, judge: &Judge, question: &Question, verdict: &mut Verdict) {
         let Question { name, image, platform, .. } = question;
         let history = match judge.history() {
             Ok(history) => history,
             Err(unreadable) => return verdict.lower(Status::Refused, unreadable),
         };
-        for other in self
-            .versions(judge, name)
-            .iter()
-            .filter(|v| v.image == *image && v.definition != question.definition)
-        {
-            let earlier = judge.judge_older(other);
-            if earlier.status() == Status::Disputed {
-                verdict
-                    .lower(Status::Disputed, format!("under an earlier definition, {}", earlier.summary()));
-            }
-        }
         let image_in = |snapshot: &Snapshot| listed(snapshot, name, platform).map(|entry| entry.image);
         let Some(last) = history.snapshots().rfind(|snapshot| image_in(snapshot) == Some(*image)) else {
             return;
@@ -96,7 +85,9 @@ impl Gate {
         };
         let versions = self.versions(judge, name);
         let verdicts = versions.iter().filter(|v| v.image == image).map(|v| self.judge_version(judge, v));
-        verdicts.min_by_key(|v| (v.status() != Status::Disputed, v.status())).unwrap_or_else(|| {
+        // Without a vote, nobody has claimed that the definition gives this image.
+        let is_objection = |v: &Verdict| v.status() == Status::Disputed && !v.tally.votes.is_empty();
+        verdicts.min_by_key(|v| (!is_objection(v), v.status())).unwrap_or_else(|| {
             let mut verdict = Verdict::new(Status::Refused, [NEVER_LISTED.to_owned()]);
             if let Some(subject) = self.subject(name) {
                 verdict.reasons.extend(judge.judge_older(&subject.question(image, judge.now)).reasons);
@@ -134,6 +125,7 @@ impl Gate {
             Some(text) => {
                 self.inherit_from_amd64(&mut verdict, &text);
                 self.inherit_from_pins(&mut verdict, name, Some(&text));
+                self.inherit_from_released_pins(&mut verdict, version.definition);
                 inherit_worst(&mut verdict, &inputs::packages(&text), |name, image| {
                     self.verdict_on(name, image)
                 });

@@ -27,16 +27,22 @@ impl Gate {
     fn published_on(platform: Platform, judge: Rc<Judge>) -> Gate {
         let evidence = &judge.trust.evidence;
         let dropped = evidence.read(DROPPED, MAX_FILE).unwrap_or_default();
-        let dropped: BTreeSet<Name> = String::from_utf8_lossy(&dropped)
+        let dropped = String::from_utf8_lossy(&dropped);
+        let dropped_definitions: BTreeSet<_> = dropped.lines().filter_map(|line| line.parse().ok()).collect();
+        let mut dropped: BTreeSet<Name> = dropped
             .lines()
             .filter_map(|line| line.strip_prefix(&dropped_prefix(platform))?.parse().ok())
             .collect();
         let entries = judge.last_complete().into_iter().flat_map(|snapshot| &snapshot.entries);
         let (mut subjects, mut recorded) = (Vec::new(), BTreeMap::new());
         for entry in entries.filter(|entry| entry.platform == platform.as_str()) {
-            let Some(name) = entry.name.parse::<Name>().ok().filter(|name| !dropped.contains(name)) else {
+            let Ok(name) = entry.name.parse::<Name>() else { continue };
+            if dropped_definitions.contains(&entry.definition) {
+                // Its name is in the list only for earlier releases.
+                dropped.remove(&name);
+            } else if dropped.contains(&name) {
                 continue;
-            };
+            }
             recorded.insert(name.clone(), entry.image);
             subjects.extend(inputs::text(evidence, &entry.definition).map(|text| Subject {
                 name,
@@ -48,7 +54,11 @@ impl Gate {
                 text: text.into(),
             }));
         }
-        Gate { dropped: Some(dropped), ..Gate::new(platform, Ok(judge), subjects, recorded) }
+        Gate {
+            dropped: Some(dropped),
+            dropped_definitions,
+            ..Gate::new(platform, Ok(judge), subjects, recorded)
+        }
     }
 
     /// Whether there is no tree, and the evidence has no current definition of the package either.

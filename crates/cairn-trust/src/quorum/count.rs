@@ -80,6 +80,9 @@ impl Count<'_> {
             Statement::Set(_) => {
                 Err(Ignored::OtherSubject("a set, which belongs in signatures/sets".to_owned()))
             }
+            Statement::Withdrawal(_) | Statement::Reinstatement(_) => {
+                Err(Ignored::OtherSubject("a withdrawal, which belongs in signatures/withdrawals".to_owned()))
+            }
             Statement::Root(_) => Err(Ignored::OtherSubject("the policy".to_owned())),
         }
     }

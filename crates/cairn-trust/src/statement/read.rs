@@ -2,8 +2,8 @@
 
 use super::write::SIMPLE_SIGNING;
 use super::{
-    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, Named, Opinion, Reproducer,
-    Reproduction, Root, Settlement, Snapshot, Statement,
+    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, Named, Opinion, Reinstatement,
+    Reproducer, Reproduction, Root, Settlement, Snapshot, Statement, Withdrawal,
 };
 use cairn_core::digest::Digest;
 use cairn_core::json::{self, Value};
@@ -37,7 +37,14 @@ pub fn parse(bytes: &[u8]) -> Result<Statement> {
         return Err(StatementError::TooLong(bytes.len()));
     }
     let statement = document(&Value::parse(bytes)?)?;
-    let may_be_long = matches!(statement, Statement::Snapshot(_) | Statement::Root(_) | Statement::Set(_));
+    let may_be_long = matches!(
+        statement,
+        Statement::Snapshot(_)
+            | Statement::Root(_)
+            | Statement::Set(_)
+            | Statement::Withdrawal(_)
+            | Statement::Reinstatement(_)
+    );
     if bytes.len() > MAX_BYTES && !may_be_long {
         return Err(StatementError::TooLong(bytes.len()));
     }
@@ -129,6 +136,12 @@ impl<'a> Object<'a> {
         texts.collect::<Option<_>>().ok_or_else(|| self.problem(name, "must be an array of strings"))
     }
 
+    fn digests(&self, name: &str) -> Result<Vec<Digest>> {
+        let digests: Option<Vec<Digest>> = self.texts(name)?.iter().map(|text| text.parse().ok()).collect();
+        let sorted = digests.filter(|all| all.is_sorted_by(|a, b| a < b));
+        sorted.ok_or_else(|| self.problem(name, "must be digests, sorted, no two alike"))
+    }
+
     fn host(&self) -> Result<Host> {
         Ok(Host {
             engine: self.text("engine")?.to_owned(),
@@ -184,6 +197,10 @@ fn cairn(top: &Object<'_>) -> Result<Statement> {
         "review" => Ok(Statement::Review(opinion(&only(&OPINION)?)?)),
         "dispute" => Ok(Statement::Dispute(dispute(&only(&DISPUTE)?)?)),
         "settlement" => Ok(Statement::Settlement(settlement(&only(&SETTLEMENT)?)?)),
+        "withdrawal" => Ok(Statement::Withdrawal(withdrawal(&only(&["entries", "reason", "timestamp"])?)?)),
+        "reinstatement" => {
+            Ok(Statement::Reinstatement(reinstatement(&only(&["ends", "images", "timestamp"])?)?))
+        }
         "snapshot" => Ok(Statement::Snapshot(snapshot(&only(&SNAPSHOT)?)?)),
         "root" => Ok(Statement::Root(root(&only(&["version", "expires", "threshold", "people", "files"])?)?)),
         "set" => Ok(Statement::Set(set(&only(&["statements"])?)?)),
@@ -264,23 +281,41 @@ fn settlement(s: &Object<'_>) -> Result<Settlement> {
     Ok(settlement)
 }
 
-fn snapshot(s: &Object<'_>) -> Result<Snapshot> {
-    let mut entries: Vec<Entry> = Vec::new();
-    for value in s.list("entries")? {
-        let names = ["name", "version", "definition", "platform", "image"];
-        let e = Object::exactly("cairn.entries", value, &names)?;
-        let entry = Entry {
+fn withdrawal(w: &Object<'_>) -> Result<Withdrawal> {
+    let entries = entries(w)?;
+    if !entries.is_sorted_by(|a, b| a.image < b.image) {
+        return Err(w.problem("entries", "must be sorted by image, no two alike"));
+    }
+    Ok(Withdrawal { entries, reason: w.text("reason")?.to_owned(), timestamp: w.number("timestamp")? })
+}
+
+fn reinstatement(r: &Object<'_>) -> Result<Reinstatement> {
+    Ok(Reinstatement {
+        ends: r.digests("ends")?,
+        images: r.digests("images")?,
+        timestamp: r.number("timestamp")?,
+    })
+}
+
+fn entries(parent: &Object<'_>) -> Result<Vec<Entry>> {
+    let entry = |value| {
+        let e =
+            Object::exactly("cairn.entries", value, &["name", "version", "definition", "platform", "image"])?;
+        Ok(Entry {
             name: e.package("name")?,
             version: e.text("version")?.to_owned(),
             definition: e.digest("definition")?,
             platform: e.text("platform")?.to_owned(),
             image: e.digest("image")?,
-        };
-        let key = |e: &Entry| (e.name.clone(), e.platform.clone());
-        if entries.last().is_some_and(|last| key(last) >= key(&entry)) {
-            return Err(s.problem("entries", "must be sorted by name and platform, no two alike"));
-        }
-        entries.push(entry);
+        })
+    };
+    parent.list("entries")?.iter().map(entry).collect()
+}
+
+fn snapshot(s: &Object<'_>) -> Result<Snapshot> {
+    let entries = entries(s)?;
+    if !entries.is_sorted_by(|a, b| (&a.name, &a.platform) < (&b.name, &b.platform)) {
+        return Err(s.problem("entries", "must be sorted by name and platform, no two alike"));
     }
     let snapshot = Snapshot {
         number: s.number("number")?,

@@ -1,6 +1,6 @@
 //! Writing statements: one spelling, compact, members in the order of the documents.
 
-use super::{Dispute, Host, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot, Statement};
+use super::{Dispute, Entry, Host, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot, Statement};
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 
@@ -20,6 +20,18 @@ impl Statement {
             Statement::Review(o) => opinion("review", o),
             Statement::Dispute(d) => dispute(d),
             Statement::Settlement(s) => settlement(s),
+            Statement::Withdrawal(w) => Value::object([
+                ("type", "withdrawal".into()),
+                ("entries", entries(&w.entries)),
+                ("reason", w.reason.as_str().into()),
+                ("timestamp", w.timestamp.into()),
+            ]),
+            Statement::Reinstatement(r) => Value::object([
+                ("type", "reinstatement".into()),
+                ("ends", Value::Array(r.ends.iter().map(digest).collect())),
+                ("images", Value::Array(r.images.iter().map(digest).collect())),
+                ("timestamp", r.timestamp.into()),
+            ]),
             Statement::Snapshot(s) => snapshot(s),
             Statement::Root(r) => root(r),
             Statement::Set(entries) => Value::object([
@@ -110,8 +122,8 @@ fn settlement(s: &Settlement) -> Value {
     ])
 }
 
-fn snapshot(s: &Snapshot) -> Value {
-    let entries = s.entries.iter().map(|e| {
+fn entries(all: &[Entry]) -> Value {
+    let entries = all.iter().map(|e| {
         Value::object([
             ("name", e.name.as_str().into()),
             ("version", e.version.as_str().into()),
@@ -120,6 +132,10 @@ fn snapshot(s: &Snapshot) -> Value {
             ("image", digest(&e.image)),
         ])
     });
+    Value::Array(entries.collect())
+}
+
+fn snapshot(s: &Snapshot) -> Value {
     let objections = s.objections.iter().map(|o| {
         Value::object([
             ("definition", digest(&o.definition)),
@@ -133,7 +149,7 @@ fn snapshot(s: &Snapshot) -> Value {
         ("number", s.number.into()),
         ("created", s.created.into()),
         ("expires", s.expires.into()),
-        ("entries", Value::Array(entries.collect())),
+        ("entries", entries(&s.entries)),
     ];
     if !s.objections.is_empty() {
         members.push(("objections", Value::Array(objections.collect())));

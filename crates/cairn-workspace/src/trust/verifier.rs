@@ -7,6 +7,7 @@ pub use references::Judged;
 use super::SiteOptions;
 use crate::{Workspace, names};
 use cairn_app::publishers::{Download, Publishers};
+use cairn_app::verdicts;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::{Reference, url};
 use cairn_core::tree::application::is_tree;
@@ -63,13 +64,14 @@ impl Workspace {
             knows_publisher: from.knows_a_mirror(),
         };
         let published = match authority::choose(situation) {
-            Authority::Tree => None,
+            Authority::Tree => self.require_root(site).map(|()| None)?,
             Authority::Publisher => Some(from.gate_of_mirrors(fingerprint)?),
             Authority::PublisherUnderTreeRoot => self.under_own_root(&from, false)?,
             Authority::PublisherOrTree => self.under_own_root(&from, true)?,
         };
         Ok(match published {
-            Some(gate) => {
+            Some(mut gate) => {
+                verdicts::follow_pins(&self.publishers(&SiteOptions::default(), download)?, &mut gate);
                 let places = if situation.gave_site { from.mirrors } else { from.known_first() };
                 Verifier {
                     gate: gate.into_platform(self.platform()),
@@ -92,7 +94,7 @@ impl Workspace {
     }
 
     /// Whether the user chose the project, by naming it or by being in it. Otherwise it is the installed tree, if any.
-    fn is_chosen(&self) -> bool {
+    pub(super) fn is_chosen(&self) -> bool {
         let is_inside = || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_tree));
         self.options.named_tree().is_some() || self.application.is_some() || is_inside()
     }

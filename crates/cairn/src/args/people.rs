@@ -12,6 +12,15 @@ pub struct Status {
     /// Whose commands to show [default: the person whose key is here, or everybody]
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
     pub person: Option<String>,
+    #[command(flatten)]
+    pub clone: CloneArgs,
+}
+
+#[derive(Debug, Args)]
+pub struct CloneArgs {
+    /// Refuse this clone unless its root follows from the one with this fingerprint
+    #[arg(long, value_name = "FINGERPRINT")]
+    pub root: Option<String>,
 }
 
 /// A publisher to judge by, instead of a clone.
@@ -20,7 +29,7 @@ pub struct SiteArgs {
     /// A directory or URL from `cairn publish`, or a registry. Can be repeated [default: $CAIRN_IMAGES]
     #[arg(long, value_name = "PLACE")]
     pub from: Vec<String>,
-    /// The fingerprint of the publisher's root, instead of a clone. It is remembered for the address
+    /// The fingerprint of the publisher's root or, without an address, of this clone's. It is remembered
     #[arg(long, value_name = "FINGERPRINT")]
     pub root: Option<String>,
 }
@@ -63,6 +72,8 @@ pub struct Signer {
     /// Sign with this SSH private key
     #[arg(long, value_name = "FILE")]
     pub ssh_key: Option<PathBuf>,
+    #[command(flatten)]
+    pub clone: CloneArgs,
 }
 
 #[derive(Debug, Args)]
@@ -81,6 +92,8 @@ pub struct Review {
     /// Use only sources that are in the store already
     #[arg(long)]
     pub offline: bool,
+    #[command(flatten)]
+    pub clone: CloneArgs,
 }
 
 #[derive(Debug, Args)]
@@ -186,7 +199,7 @@ pub enum PolicyCommand {
     /// Show the policy in force, and its root's fingerprint
     #[command(after_help = "Example:
   cairn policy show")]
-    Show,
+    Show(CloneArgs),
     /// Join a team, or take the next step towards a new or renewed policy
     #[command(after_help = "Example:
   cairn policy setup ada --organisation acme --people 3 --repository images.example.org")]
@@ -273,6 +286,8 @@ pub struct Publish {
     /// Where the directory will be reached: HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc
     #[arg(long, value_name = "HOST[/PATH]")]
     pub repository: Option<String>,
+    #[command(flatten)]
+    pub clone: CloneArgs,
 }
 
 #[derive(Debug, Args)]
@@ -284,6 +299,8 @@ pub struct Push {
     pub flat: bool,
     #[command(flatten)]
     pub packages: Names,
+    #[command(flatten)]
+    pub clone: CloneArgs,
 }
 
 #[derive(Debug, Args)]

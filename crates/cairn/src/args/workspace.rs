@@ -53,6 +53,22 @@ impl Command {
 }
 
 impl ExtendedCommand {
+    /// The `--root` of a command that is always about the clone.
+    #[cfg(feature = "whole")]
+    pub fn clone_root(&self) -> Option<String> {
+        let clone = match self {
+            Self::Status(args) => &args.clone,
+            Self::Review(args) => &args.clone,
+            Self::Sign(args) => &args.signer.clone,
+            Self::Withdraw(args) => &args.signer.clone,
+            Self::Publish(args) => &args.clone,
+            Self::Push(args) => &args.clone,
+            Self::Policy(PolicyCommand::Show(clone)) => clone,
+            _ => return None,
+        };
+        clone.root.clone()
+    }
+
     fn operands(&self) -> Option<Operands> {
         let if_recorded = |given: &[String]| Operands { detection: Detection::Recorded, ..words(given) };
         Some(match self {
@@ -61,6 +77,7 @@ impl ExtendedCommand {
             Self::Verify(args) if args.site.from.is_empty() && args.site.root.is_none() => {
                 words(&args.images)
             }
+            Self::Verify(args) if args.site.from.is_empty() => if_recorded(&args.images),
             Self::Review(args) => words(args.name.as_slice()),
             Self::Sign(args) => words(&args.packages.names),
             Self::Withdraw(args) => words(&args.images),

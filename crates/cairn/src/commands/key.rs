@@ -17,6 +17,7 @@ pub fn run(workspace: &Workspace, command: &KeyCommand, output: Output) -> Resul
     match command {
         KeyCommand::List => list(workspace, output),
         KeyCommand::Add(args) => {
+            workspace.require_chosen()?;
             let KeyAdd { person, gpg, ssh, name, organisation, roles, not_after } = args.clone();
             let (key, owner) =
                 (NewKey::named(gpg.as_deref(), ssh.as_deref())?, Owner { person, name, organisation, roles });
@@ -48,6 +49,7 @@ fn change(
     output: Output,
     edit: impl FnOnce(Keys<'_>) -> Result<TrustFiles>,
 ) -> Result<()> {
+    workspace.require_chosen()?;
     let before = workspace.proposal()?;
     let (after, root) = before.amend(edit(Keys::of(&before, &args.person, args.key.as_deref())?)?)?;
     prompt::show_changes(workspace.root()?, &after, &root);

@@ -8,6 +8,7 @@ use crate::output::prompt;
 use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_core::text::visible_line;
+use cairn_packaging::review::history::earlier;
 use cairn_sign::export;
 use cairn_trust::authority::Purpose;
 use cairn_trust::{expiry, freshness};
@@ -16,8 +17,15 @@ use cairn_workspace::trust::now;
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Result<()> {
+    if matches!(command, PolicyCommand::Setup(_) | PolicyCommand::Propose(_) | PolicyCommand::Sign(_)) {
+        workspace.require_chosen()?;
+        // Each of these commands reports an unusable trust/ in its own way.
+        if let (Ok(proposal), Ok(tree)) = (workspace.proposal(), workspace.root()) {
+            proposal.recover_copies(&|path, hash| earlier(tree, path, hash))?;
+        }
+    }
     match command {
-        PolicyCommand::Show => show(workspace, output),
+        PolicyCommand::Show(_) => show(workspace, output),
         PolicyCommand::Setup(args) => setup::run(workspace, args, output),
         PolicyCommand::Propose(args) => {
             let proposal = workspace.proposal()?;
@@ -80,6 +88,11 @@ fn show(workspace: &Workspace, output: Output) -> Result<()> {
         "snapshot": snapshot.map(|last| json!({"number": last.number, "expires": date::show(last.expires)})),
     });
     output.result(&lines.join("\n"), event);
+    if let Some(version) = trust.pending {
+        output.note(&format!(
+            "Root {version} is proposed, and is not in force until it has enough signatures."
+        ));
+    }
     expiry::of_trust(&trust, now)
         .iter()
         .filter(|deadline| deadline.is_due)

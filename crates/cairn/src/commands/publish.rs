@@ -5,6 +5,7 @@ use crate::output::{Output, count, size};
 use cairn_build::seeds;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
+use cairn_publish::evidence;
 use cairn_publish::publish::Summary;
 use cairn_publish::publish::{self, Request};
 use cairn_publish::receipt::Receipt;
@@ -15,7 +16,7 @@ use cairn_workspace::sources::needed;
 pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> {
     let repository =
         args.repository.as_deref().filter(|text| !text.is_empty()).map(Repository::parse).transpose()?;
-    let gate = workspace.gate()?;
+    let gate = workspace.catch_up(workspace.gate()?, &evidence::published(&args.dir))?;
     gate.judge_all();
     let selection = workspace.outgoing(&gate, &args.packages.names)?;
     // An existing directory is brought up to date even if nothing new goes into it.

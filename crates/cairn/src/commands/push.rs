@@ -2,30 +2,53 @@
 
 use crate::args::Push;
 use crate::output::Output;
-use cairn_core::failure::Result;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::store::Store;
+use cairn_publish::outgoing::Selection;
 use cairn_publish::repository::Repository;
-use cairn_trust::collect;
+use cairn_trust::destination;
+use cairn_trust::directory::Evidence;
 use cairn_workspace::Workspace;
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
     let registry = Repository::parse(&args.registry)?;
-    let (gate, store) = (workspace.gate()?, workspace.store()?);
+    let (mut gate, store) = (workspace.gate()?, workspace.store()?);
+    let published = registry.evidence(store);
+    if let Ok(bundle) = &published {
+        gate = workspace.catch_up(gate, &Evidence::Bundle(bundle.clone()))?;
+    }
     let selection = workspace.outgoing(&gate, &args.packages.names)?;
-    let push_evidence = || {
-        if let Err(why) = collect::bundle(&gate).and_then(|bundle| registry.push_evidence(store, &bundle)) {
-            output.warn(&format!("the signatures in the registry were not updated: {}", why.line()));
-        }
-    };
     // Without names, whatever passes the gate is pushed, provided that something does.
     let needs_all = !args.packages.names.is_empty() || selection.outgoing.is_empty();
+    // Even if no image goes out, users of this registry must hear of a dispute or a withdrawal.
+    let tell_users = |why: Failure| match registry.update_evidence(store, &gate, &output) {
+        Ok(()) => why,
+        Err(other) => why.cause(other.line()),
+    };
     if needs_all && let Err(why) = selection.require_all() {
-        // Users of this registry must still hear of a dispute or a withdrawal.
-        if gate.judge().is_ok() && registry.has_evidence() {
-            push_evidence();
-        }
-        return Err(why);
+        return Err(match published {
+            Ok(bundle) if bundle.files.is_empty() => why,
+            _ => tell_users(why),
+        });
     }
+    let published = Evidence::Bundle(published?);
+    if let Err(why) = push_images(&registry, store, &selection, args, output) {
+        let is_urgent = gate.judge().is_ok_and(|judge| destination::lacks_bad_news(&published, judge));
+        return Err(if is_urgent { tell_users(why) } else { why });
+    }
+    registry.update_evidence(store, &gate, &output)?;
+    workspace.warn_of_expiry(&gate);
+    Ok(())
+}
+
+fn push_images(
+    registry: &Repository,
+    store: &Store,
+    selection: &Selection<'_>,
+    args: &Push,
+    output: Output,
+) -> Result<()> {
     for outgoing in &selection.outgoing {
         let record = outgoing.record();
         let name = if args.flat { record.name.flat() } else { record.name.to_string() };
@@ -42,10 +65,6 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
             });
             output.result(&format!("{} {reference}", record.image), event);
         }
-    }
-    if gate.judge().is_ok() {
-        push_evidence();
-        workspace.warn_of_expiry(&gate);
     }
     Ok(())
 }

@@ -300,7 +300,4 @@ vector("rotation: the root that was known", None, lambda t: t.ask(root=known(t))
 vector("rotation: an older root than was known", "is older than 2", lambda t: t.ask(root=f"2:{OTHER}"))
 vector("rotation: another document under the known version", "with other content", lambda t: t.ask(root=f"1:{OTHER}"))
 vector("rotation: the known document is gone", "", lambda t: t.ask(root=known(t)).root("ada", "bob", version=2).drop("trust/root/1/"))
-vector("rotation: a client that knows nothing takes the newest", None, lambda t: t.root("ada", "bob", version=7))
-vector("rotation: and refuses it if it is unsigned", "0 of 2 roots", lambda t: t.root(version=7))
-vector("rotation: the newest is a signed weaker policy of strangers", "0 of 1 roots",
-       lambda t: t.root("mallory", version=2, threshold=1, people=[{"person": "mallory", "keys": [gpg_key("mallory")]}]))
+vector("rotation: a client that knows nothing refuses a gap", "root/2/root.json", lambda t: t.root("ada", "bob", version=7))

@@ -1,6 +1,6 @@
 """All vectors: (name, None for accepted or a part of the reason, what changes the tree).
 
-The tables stand by subject in `envelopes`, `documents`, `counting`, `sets` and `trusted`.
+The tables stand by subject in `envelopes`, `documents`, `counting`, `sets`, `trusted`, `chain` and `bad_news`.
 """
 from world import FOLDER
 
@@ -23,4 +23,4 @@ def good_vote(name, make, path=BOB):
     vector(f"{name} is a vote", None, lambda t: t.put(path, make()))
 
 
-import envelopes, documents, counting, sets, trusted  # noqa: E402,F401  each adds its own
+import envelopes, documents, counting, sets, trusted, chain, bad_news  # noqa: E402,F401  each adds its own

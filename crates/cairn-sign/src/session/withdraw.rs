@@ -1,0 +1,72 @@
+//! `cairn withdraw`: a statement of its own, and then a snapshot that repeats it for earlier releases of cairn.
+
+use super::Session;
+use crate::snapshot::{Content, hold};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Result, doing};
+use cairn_core::platform::Platform;
+use cairn_trust::bad_news::withdrawals;
+use cairn_trust::directory::WITHDRAWALS;
+use cairn_trust::people::Role;
+use cairn_trust::statement::{Entry, Named, Reinstatement, Snapshot, Statement, Withdrawal};
+use cairn_trust::trust_state::TrustState;
+use std::collections::{BTreeMap, BTreeSet};
+
+impl Session<'_> {
+    /// Withdraws these images or, without a reason, agrees to end their withdrawals. Returns the snapshot.
+    pub fn withdraw(
+        &mut self,
+        images: &[Entry],
+        reason: Option<&str>,
+        memory: TrustState,
+    ) -> Result<Snapshot> {
+        self.needs(Role::Maintainer)?;
+        let by_image: BTreeMap<Digest, &Entry> = images.iter().map(|entry| (entry.image, entry)).collect();
+        let Some(reason) = reason else { return self.reinstate(by_image.into_keys().collect(), memory) };
+        let entries: Vec<Entry> = by_image.into_values().cloned().collect();
+        self.sign_withdrawal(&entries, reason)?;
+        self.repeat_in_snapshot(&entries, reason, memory)
+            .map_err(|why| why.hint("the withdrawal itself is signed and counts: commit signatures/"))
+    }
+
+    fn sign_withdrawal(&mut self, entries: &[Entry], reason: &str) -> Result<()> {
+        let earlier = self.trust.open_all(WITHDRAWALS).map_err(doing("read the withdrawals"))?.signed;
+        let mut said =
+            Withdrawal { entries: entries.to_vec(), reason: reason.to_owned(), timestamp: self.now };
+        // An equal statement may have been ended already.
+        while earlier.iter().any(|one| matches!(&one.statement, Statement::Withdrawal(old) if *old == said)) {
+            said.timestamp += 1;
+        }
+        self.add_to(WITHDRAWALS, "withdrawal", &Statement::Withdrawal(said))
+    }
+
+    /// Whoever withdraws is in a hurry, and must not sign other people's changes along the way.
+    fn repeat_in_snapshot(
+        &mut self,
+        entries: &[Entry],
+        reason: &str,
+        memory: TrustState,
+    ) -> Result<Snapshot> {
+        let (gate, judge) = (self.gate, self.gate.judge()?);
+        let mut named = judge.named.clone();
+        entries.iter().for_each(|entry| withdrawals::add(&mut named, Named::withdrawing(entry, reason)));
+        if !hold::goes_beyond(gate, judge, &self.signer.person.id, entries) {
+            return self.sign_tree(&named, memory);
+        }
+        self.output.note("This snapshot leaves out the tree's other changes since the last release.");
+        self.sign_content(Content::holding(gate, judge, &named, &Platform::ALL)?, memory)
+    }
+
+    fn reinstate(&mut self, images: Vec<Digest>, memory: TrustState) -> Result<Snapshot> {
+        let judge = self.gate.judge()?;
+        let is_meant = |named: &Named| named.withdrawn_image().is_some_and(|image| images.contains(&image));
+        let others: Vec<Named> = judge.named.iter().filter(|named| !is_meant(named)).cloned().collect();
+        let ends: BTreeSet<Digest> =
+            judge.withdrawals.iter().filter(|one| is_meant(&one.named)).map(|one| one.statement).collect();
+        if !ends.is_empty() {
+            let said = Reinstatement { ends: ends.into_iter().collect(), images, timestamp: self.now };
+            self.add_to(WITHDRAWALS, "reinstatement", &Statement::Reinstatement(said))?;
+        }
+        self.sign_tree(&others, memory)
+    }
+}

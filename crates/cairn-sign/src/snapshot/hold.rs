@@ -1,0 +1,104 @@
+//! When a snapshot repeats a platform's released images instead of listing those in `digests/`. A platform is held
+//! as a whole, because its images are built from one another.
+
+use cairn_core::failure::{Result, doing};
+use cairn_core::platform::Platform;
+use cairn_trust::gate::Gate;
+use cairn_trust::history::listed;
+use cairn_trust::judge::{Judge, entry};
+use cairn_trust::quorum::{Question, shortfall};
+use cairn_trust::statement::Entry;
+use cairn_trust::verdict::Status;
+
+/// How far a platform has followed the changes to its released packages.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Lag {
+    None,
+    /// A new image has no vote.
+    Unvoted,
+    /// A new definition has the old digest, and nobody has voted for that.
+    Unbuilt,
+}
+
+impl Lag {
+    fn is_held(self, other: Lag) -> bool {
+        self > other || self == Lag::Unbuilt
+    }
+}
+
+/// The platforms whose users would be locked out by a release for the other one.
+pub fn lagging(gate: &Gate, judge: &Judge) -> Result<Vec<Platform>> {
+    let used: Vec<&Gate> = gate.platforms().filter(|gate| !gate.recorded().is_empty()).collect();
+    let [first, second] = used[..] else { return Ok(Vec::new()) };
+    let (a, b) = (lag(first, judge)?, lag(second, judge)?);
+    let held = [a.is_held(b).then_some(first.platform()), b.is_held(a).then_some(second.platform())];
+    Ok(held.into_iter().flatten().collect())
+}
+
+/// Whether the tree's snapshot would do more than this person has agreed to: release a definition that they have
+/// neither proposed nor reviewed, go back to an older one, or drop a package other than those in `withdrawn`.
+pub fn goes_beyond(gate: &Gate, judge: &Judge, person: &str, withdrawn: &[Entry]) -> bool {
+    let Some(released) = judge.last_complete() else { return false };
+    let is_dropped = |entry: &Entry| {
+        let gate = gate.on(entry.platform.parse().unwrap_or_default());
+        let recorded = entry.name.parse().ok().and_then(|name| gate.subject(&name)?.image);
+        recorded.is_none() && !withdrawn.iter().any(|one| one.image == entry.image)
+    };
+    let has_unseen = |gate: &Gate| {
+        changes(gate, judge).any(|(question, _)| {
+            let verdict = gate.verdict(&question.name);
+            let has_signed =
+                verdict.tally.maintainers.contains(person) || verdict.tally.reviewers.contains(person);
+            !has_signed || verdict.status() != Status::Unvouched
+        })
+    };
+    released.entries.iter().any(is_dropped)
+        || gate.platforms().any(|gate| gate.unreadable().is_some() || has_unseen(gate))
+}
+
+fn lag(gate: &Gate, judge: &Judge) -> Result<Lag> {
+    let mut worst = Lag::None;
+    for (question, released) in changes(gate, judge) {
+        let Some(released) = released else { continue };
+        let found = judge
+            .trust
+            .signatures(&question.name, &question.definition)
+            .map_err(doing("read signatures/"))?;
+        let (_, tally) = shortfall(&question, &found.signed, judge.trust.rules());
+        // Nobody will vote for what is built on a withdrawn image.
+        if tally.votes.is_empty() && gate.verdict(&question.name).status() != Status::Withdrawn {
+            worst = worst.max(if released.image == question.image { Lag::Unbuilt } else { Lag::Unvoted });
+        }
+    }
+    Ok(worst)
+}
+
+/// The recorded images that the last release does not list and nobody has withdrawn, each with what it lists instead.
+fn changes<'a>(gate: &'a Gate, judge: &'a Judge) -> impl Iterator<Item = (Question, Option<&'a Entry>)> {
+    gate.subjects().iter().filter_map(|subject| {
+        let question = subject.question(subject.image?, judge.now);
+        let released = listed(judge.last_complete()?, &subject.name, &question.platform);
+        let is_change = released != Some(&entry(&question)) && judge.withdrawal(question.image).is_none();
+        is_change.then_some((question, released))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_fix_for_one_platform_leaves_the_other_one_served() {
+        for (own, other, is_held) in [
+            (Lag::None, Lag::Unbuilt, false),
+            (Lag::Unbuilt, Lag::None, true),
+            (Lag::Unvoted, Lag::None, true),
+            (Lag::Unbuilt, Lag::Unbuilt, true),
+            // A team may sign the snapshot before its votes.
+            (Lag::Unvoted, Lag::Unvoted, false),
+            (Lag::Unvoted, Lag::Unbuilt, false),
+        ] {
+            assert_eq!(own.is_held(other), is_held, "{own:?} beside {other:?}");
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! One maintainer withdraws an image. That stands until as many maintainers as sign a snapshot have named both the
+//! withdrawal and the image in a reinstatement.
+
+use crate::people::Role;
+use crate::quorum::{Rules, Signed};
+use crate::statement::{Named, Statement};
+use cairn_core::digest::Digest;
+use std::collections::BTreeSet;
+
+/// One image of a withdrawal that has not ended.
+#[derive(Debug, Clone)]
+pub struct Standing {
+    /// The digest of the bytes that were signed.
+    pub statement: Digest,
+    /// The form in which snapshots repeat it.
+    pub named: Named,
+}
+
+/// The withdrawals that stand, given every good signature in `signatures/withdrawals`. Pure.
+pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
+    let mut all = Vec::new();
+    for one in signed {
+        if let Statement::Withdrawal(said) = &one.statement
+            && maintainer(one, said.timestamp, rules).is_some()
+        {
+            for entry in
+                said.entries.iter().filter(|entry| !has_ended(one.digest, entry.image, signed, rules))
+            {
+                all.push(Standing { statement: one.digest, named: Named::withdrawing(entry, &said.reason) });
+            }
+        }
+    }
+    // File names must not decide which reason a snapshot repeats.
+    all.sort_by(|a, b| a.named.cmp(&b.named));
+    all
+}
+
+/// Adds a withdrawal to a snapshot's objections, unless they withdraw its image already.
+pub fn add(named: &mut Vec<Named>, withdrawal: Named) {
+    if !named.iter().any(|one| one.withdrawn_image() == withdrawal.withdrawn_image()) {
+        named.push(withdrawal);
+    }
+}
+
+fn has_ended(withdrawal: Digest, image: Digest, signed: &[Signed], rules: Rules<'_>) -> bool {
+    let people = signed.iter().filter_map(|one| match &one.statement {
+        Statement::Reinstatement(said) if said.ends.contains(&withdrawal) && said.images.contains(&image) => {
+            maintainer(one, said.timestamp, rules)
+        }
+        _ => None,
+    });
+    people.collect::<BTreeSet<_>>().len() >= rules.policy.snapshot.threshold as usize
+}
+
+/// The signer, if that is a maintainer whose key counted at the time.
+fn maintainer<'a>(signed: &Signed, at: i64, rules: Rules<'a>) -> Option<&'a str> {
+    let (person, key) = rules.people.owner(&signed.fingerprint)?;
+    let counts = key.covers(&signed.digest) && (key.not_before.0..key.not_after.0).contains(&at);
+    (counts && person.roles.contains(&Role::Maintainer)).then_some(&person.id)
+}

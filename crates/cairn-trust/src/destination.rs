@@ -1,0 +1,87 @@
+//! A directory or registry that a tree is about to be published to. Its users have accepted what it holds, so the
+//! tree must carry on from there. Only signed files decide that.
+
+use crate::directory::{self, Evidence, KnownRoot, Trust};
+use crate::gate::Gate;
+use crate::history::History;
+use crate::judge::Judge;
+use crate::roots::Seen;
+use crate::statement::Statement;
+use cairn_core::failure::{Failure, Kind, Result};
+use std::collections::BTreeSet;
+
+/// Fails if the tree's root does not follow from the published one, or if the tree is older than the publication.
+pub fn check(published: &Evidence, gate: &Gate) -> Result<()> {
+    let roots = roots(published);
+    let Some(first) = roots.first() else { return Ok(()) };
+    let judge = gate.judge().map_err(|_| foreign(first).cause("the tree has no signers"))?;
+    let shared = roots.iter().rfind(|root| root.version <= judge.trust.known.version).unwrap_or(first);
+    judge.trust.follow(Some(*shared)).map_err(|why| foreign(shared).cause(why))?;
+    // What clients would not accept either is damage, which publishing repairs.
+    let Ok(theirs) = Trust::load(published, Some(*shared), 0) else { return Ok(()) };
+    if theirs.known != *shared {
+        return Err(behind(format!("root {}, which is not in force in the tree", theirs.known.version)));
+    }
+    match lacking_snapshot(&theirs, judge) {
+        Some(number) => Err(behind(format!("snapshot {number}, which the tree lacks"))),
+        None => Ok(()),
+    }
+}
+
+/// The same just before writing, when it is too late to take over bad news.
+pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
+    check(published, gate)?;
+    match gate.judge() {
+        Ok(judge) if judge.learn(published)? => {
+            Err(Failure::failed("the destination has just received a dispute or a withdrawal")
+                .hint("run the command again"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Whether the publication lacks the tree's root, its snapshot, or any of its bad news.
+pub fn is_outdated(published: &Evidence, gate: &Gate) -> bool {
+    let Ok(judge) = gate.judge() else { return false };
+    let Ok(theirs) = Trust::load(published, Some(judge.trust.known), 0) else { return true };
+    let number = |history: &History| history.newest().map(|(snapshot, _)| snapshot.number);
+    History::read(&theirs).ok().as_ref().and_then(number) < judge.history().ok().and_then(number)
+        || lacks_bad_news(published, judge)
+}
+
+/// Whether the publication lacks a dispute or a withdrawal, or a statement that ends one.
+pub fn lacks_bad_news(published: &Evidence, judge: &Judge) -> bool {
+    judge.bad_news().is_ok_and(|news| !published.lacking(news.files.clone()).files.is_empty())
+}
+
+fn roots(evidence: &Evidence) -> Vec<KnownRoot> {
+    let known =
+        |version| Some(KnownRoot { version, digest: directory::read_root(evidence, version).ok()?.1 });
+    directory::root_versions(evidence).unwrap_or_default().into_iter().filter_map(known).collect()
+}
+
+/// The number of their newest complete snapshot, unless the tree has it or a later one.
+fn lacking_snapshot(theirs: &Trust, judge: &Judge) -> Option<i64> {
+    let (snapshot, seen) = History::read(theirs).ok()?.newest()?.clone();
+    let is_as_new = |(_, ours): &(_, Seen)| *ours == seen || ours.number > seen.number;
+    // After a revocation it may no longer be complete in the tree, although every signature is there.
+    let statement = Statement::Snapshot(snapshot);
+    let keys = |trust: &Trust| -> BTreeSet<String> {
+        let signed = trust.snapshot(seen.number).unwrap_or_default().signed.into_iter();
+        signed.filter(|one| one.statement == statement).map(|one| one.fingerprint).collect()
+    };
+    let has_it = judge.history().ok().and_then(History::newest).is_some_and(is_as_new)
+        || keys(theirs).is_subset(&keys(&judge.trust));
+    (!has_it).then_some(seen.number)
+}
+
+fn foreign(root: &KnownRoot) -> Failure {
+    Failure::new(Kind::Untrusted, "the tree's root does not follow from the one at the destination")
+        .cause(format!("it was published with root {}: {}", root.version, root.digest))
+        .hint("compare `cairn policy show` with the team's fingerprint")
+        .hint("only if the destination is wrong: remove its evidence.gz and trust/, or cairn-evidence in a registry")
+}
+
+fn behind(what: String) -> Failure {
+    Failure::new(Kind::Untrusted, format!("the destination was published with {what}")).hint("git pull")
+}

@@ -1,0 +1,107 @@
+//! The pins of released images. Their definitions name each pin and its publisher, so bad news about a base image
+//! reaches an application even where there is no Dockerfile to read.
+
+use super::Gate;
+use crate::history::History;
+use crate::inputs;
+use crate::pins::{self, Pin};
+use crate::statement::Entry;
+use crate::subject::Subject;
+use crate::verdict::{Status, Verdict};
+use cairn_core::digest::Digest;
+use cairn_core::tree::Name;
+use cairn_core::tree::application::GROUP;
+use std::collections::BTreeMap;
+
+/// An image that a released definition pins under the name of a publisher with signers.
+#[derive(Debug, PartialEq, Eq)]
+pub struct ReleasedPin {
+    pub name: String,
+    pub digest: Digest,
+    pub package: Name,
+    /// The publisher's address and root fingerprint.
+    pub publisher: (String, Digest),
+}
+
+impl Gate {
+    /// Every pin of every released definition, on all platforms.
+    pub fn released_pins(&self) -> Vec<(Entry, ReleasedPin)> {
+        let Ok(judge) = &self.judge else { return Vec::new() };
+        let mut subjects = self.platforms().flat_map(Gate::subjects).peekable();
+        let may_pin =
+            |subject: &Subject| subject.name.group() == GROUP || subject.text.contains("\npublisher ");
+        // A package tree that pins nothing need not read its history.
+        if subjects.peek().is_some() && !subjects.any(may_pin) {
+            return Vec::new();
+        }
+        let entries = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
+        let mut all = Vec::new();
+        for (definition, entry) in BTreeMap::from_iter(entries.map(|entry| (entry.definition, entry))) {
+            let text = inputs::text(&judge.trust.evidence, &definition).unwrap_or_default();
+            all.extend(pins_in(&text).into_iter().map(|pin| (entry.clone(), pin)));
+        }
+        all
+    }
+
+    /// Makes the images of a definition inherit a dispute or a withdrawal. It must precede the first verdict.
+    pub fn add_released_pin(&mut self, definition: Digest, pin: &Pin) {
+        if pin.verdict.status().is_rejected() {
+            self.rejected_pins.insert(definition, pin.clone());
+            self.other.iter_mut().for_each(|other| other.add_released_pin(definition, pin));
+        }
+    }
+
+    pub(crate) fn has_rejected_pin(&self, definition: &Digest) -> bool {
+        self.rejected_pins.contains_key(definition)
+    }
+
+    pub(super) fn inherit_from_released_pins(&self, verdict: &mut Verdict, definition: Digest) {
+        if let Some(pin) = self.rejected_pins.get(&definition) {
+            if verdict.status() < pin.verdict.status() {
+                verdict.inherit(&pin.name, pin.digest, &pin.verdict);
+            }
+        } else if self.dropped_definitions.contains(&definition) {
+            let why = "withdrawn: its publisher reports that it pins a withdrawn or disputed image";
+            verdict.lower(Status::Withdrawn, why);
+        }
+    }
+}
+
+/// Reads the lines `publisher ADDRESS FINGERPRINT` and `image NAME@DIGEST DIGEST`. The longest address wins.
+fn pins_in(definition: &str) -> Vec<ReleasedPin> {
+    let lines = |start| definition.lines().filter_map(move |line| line.strip_prefix(start)?.split_once(' '));
+    let publishers: BTreeMap<&str, &str> = lines("publisher ").collect();
+    let pin = |(reference, digest): (&str, &str)| {
+        let (name, _) = reference.split_once('@')?;
+        let (address, path) =
+            publishers.keys().rev().find_map(|one| Some((*one, pins::below(one, name)?)))?;
+        Some(ReleasedPin {
+            name: name.to_owned(),
+            digest: digest.parse().ok()?,
+            package: pins::package(&path)?,
+            publisher: (address.to_owned(), publishers[address].parse().ok()?),
+        })
+    };
+    lines("image ").filter_map(pin).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pin_is_judged_by_the_publisher_that_its_definition_names() {
+        let hash = Digest::of(b"");
+        let head =
+            format!("publisher a.example {hash}\npublisher a.example/b {hash}\npublisher c.example unsigned");
+        for (name, address) in [
+            ("a.example/core/x:1", Some("a.example")),
+            ("a.example/b/core-x", Some("a.example/b")),
+            ("c.example/core/x", None),
+            ("linux/amd64/core/x", None),
+        ] {
+            let pins = pins_in(&format!("{head}\nimage {name}@{hash} {hash}\n"));
+            assert_eq!(pins.first().map(|pin| pin.publisher.0.as_str()), address, "{name}");
+        }
+    }
+}
