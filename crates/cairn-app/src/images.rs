@@ -3,7 +3,10 @@
 //! Every document and layer is checked against the digest that names it before it is read. An image from another
 //! builder is converted to the canonical form, under the limits of a source archive.
 
-use std::fs::File;
+mod layout;
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, Read, Seek};
 use std::path::Path;
 
@@ -24,6 +27,7 @@ use cairn_trust::gate::Permit;
 use cairn_trust::pins;
 
 use crate::publishers::{Download, Publishers};
+pub use layout::import_layout;
 
 type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 
@@ -43,7 +47,24 @@ pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
             Err(why) => failure = failure.cause(format!("{place}: {why}")),
         }
     }
-    Err(failure.hint("set CAIRN_IMAGES to a place that has it; a registry needs skopeo"))
+    let hint = hint(name, failure.causes.last().map_or("", String::as_str));
+    Err(failure.hint(hint))
+}
+
+/// What to do if the last place to be asked has failed for this reason.
+fn hint(name: &str, why: &str) -> String {
+    let says = |signs: &[&str]| signs.iter().any(|sign| why.to_lowercase().contains(sign));
+    if says(&["cannot run skopeo"]) {
+        "install skopeo, which reads from registries, or set CAIRN_IMAGES to a place that has the image"
+            .to_owned()
+    } else if why.starts_with(PREFIX) && says(&["unauthorized", "authentication required", "denied", " 401"])
+    {
+        let repository = pins::repository(name);
+        let host = repository.split('/').next().unwrap_or_default();
+        format!("run skopeo login {host}; skopeo does not use the credsStore in Docker's settings")
+    } else {
+        "check the name and the digest, or set CAIRN_IMAGES to a place that has the image".to_owned()
+    }
 }
 
 /// The same for a pin that its publisher's gate has let pass.
@@ -89,7 +110,10 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
     let parts = Parts::of(&Value::parse(&manifest)?)
         .ok_or("its manifest is not valid, or lists a layer larger than 4 GiB")?;
     match registry {
-        Some(registry) => import(from, pin, &manifest, &parts, registry.blobs(store, &digest)?.path()),
+        Some(registry) => {
+            download(store, &registry, &digest, &parts)?;
+            import(from, pin, &manifest, &parts, &store.home().join("blobs/sha256"))
+        }
         None if !is_url(place) => {
             import(from, pin, &manifest, &parts, &Path::new(place).join("blobs/sha256"))
         }
@@ -98,6 +122,39 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
             Ok(pinned::record(store, &pin, from.platform, &digest)?)
         }
     }
+}
+
+/// Brings an image's blobs into the store as the registry has them. They stay until the next `cairn gc`, so that a
+/// layer that several images share is downloaded once.
+fn download(store: &Store, registry: &RegistryClient<'_>, manifest: &Digest, parts: &Parts) -> Attempt<()> {
+    let (stored, missing): (Vec<&Layer>, Vec<_>) = parts
+        .layers
+        .iter()
+        .chain([&parts.config])
+        .partition(|part| store.copy_blob(&part.digest, io::sink()).is_ok());
+    let keep = |blobs: &Path| -> Attempt<()> {
+        for part in &missing {
+            let mut writer = store.blob_writer()?;
+            io::copy(&mut File::open(blobs.join(part.digest.hex()))?.take(part.size), &mut writer)?;
+            writer.commit(Some(part.digest))?;
+        }
+        Ok(())
+    };
+    let only_missing = || -> Attempt<()> {
+        let layout = store.tmp_dir()?;
+        let blobs = layout.path().join("blobs/sha256");
+        fs::create_dir_all(&blobs)?;
+        for digest in BTreeSet::from_iter(stored.iter().map(|part| part.digest)) {
+            fs::hard_link(store.blob_path(&digest), blobs.join(digest.hex()))?;
+        }
+        registry.complete(layout.path(), manifest, &parts.config.digest)?;
+        keep(&blobs)
+    };
+    // Not every image can be written to an OCI layout with its layers unchanged.
+    if !stored.is_empty() && only_missing().is_ok() {
+        return Ok(());
+    }
+    keep(registry.blobs(store, manifest)?.path())
 }
 
 /// The manifest for this platform, below any indexes.
@@ -197,7 +254,7 @@ fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) ->
     }
     let mut reader = Reader::foreign(BufReader::new(tar));
     while let Some(entry) = reader.next_entry()? {
-        builder.add(entry, &mut reader)?;
+        builder.add_through_links(entry, &mut reader)?;
     }
     if reader.had_capabilities() {
         from.report.warn("this image has file capabilities, which images built on it will lack");

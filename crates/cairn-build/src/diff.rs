@@ -168,6 +168,7 @@ fn config(first: &Image, second: &Image, found: &mut Vec<Difference>) {
         ("ports", a.exposed_ports != b.exposed_ports),
         ("volumes", a.volumes != b.volumes),
         ("shell", a.shell != b.shell),
+        ("ONBUILD", a.on_build != b.on_build),
         ("health check", a.healthcheck != b.healthcheck),
         ("author", a.author != b.author),
         ("stop signal", a.stop_signal != b.stop_signal),

@@ -57,6 +57,8 @@ pub struct Config {
     pub args_escaped: bool,
     pub shell: Option<Vec<String>>,
     pub healthcheck: Option<Healthcheck>,
+    /// The `ONBUILD` lines of another builder's image. Files can be copied from it, but it cannot be a base.
+    pub on_build: Vec<String>,
     pub author: String,
     /// One entry for each instruction that BuildKit records, oldest first.
     pub history: Vec<History>,

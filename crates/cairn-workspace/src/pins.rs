@@ -43,11 +43,11 @@ impl Workspace {
     }
 
     pub(crate) fn read_application(&self, application: &Application, cache: &StatCache) -> Result<Tree> {
-        let context = |given: &String| match given.split_once('=') {
-            Some((name, image)) if image.contains('@') => {
-                Ok((name.to_owned(), image.trim_start_matches("docker-image://").to_owned()))
-            }
-            _ => Err(Failure::usage(format!("--build-context {given}: expected NAME=IMAGE@sha256:…"))),
+        let context = |given: &String| {
+            let (name, image) = given.split_once('=').unwrap_or_default();
+            let forms = "NAME=IMAGE@sha256:… or NAME=oci-layout://DIRECTORY";
+            let wrong = || Failure::usage(format!("--build-context {given}: expected {forms}"));
+            Ok((name.to_owned(), self.context_image(image)?.ok_or_else(wrong)?))
         };
         let options = load::Options {
             outputs: self.outputs().map(|outputs| outputs.hidden()).unwrap_or_default(),

@@ -75,13 +75,8 @@ pub fn read_foreign_config(bytes: &[u8]) -> Result<(Config, Vec<Digest>), Error>
     };
     let whole = document("config", bytes)?;
     let execution = whole.get("config").unwrap_or(&Value::Null);
-    if execution.get("OnBuild").and_then(Value::as_array).is_some_and(|lines| !lines.is_empty()) {
-        return Err(Error::Member {
-            place: "config.config.OnBuild".to_owned(),
-            problem: "ONBUILD is not supported".to_owned(),
-        });
-    }
-    let known = "User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck Shell";
+    let known = "User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped \
+        Healthcheck OnBuild Shell";
     let mut members = only(&whole, "architecture os author history rootfs");
     members.push(("config".to_owned(), Value::Object(only(execution, known))));
     let (mut config, layers) = read_config(&Value::Object(members))?;
@@ -171,6 +166,7 @@ fn read_execution(execution: &Value, config: &mut Config) -> Result<(), Error> {
     config.stop_signal = members.optional("StopSignal", text)?;
     config.args_escaped = members.optional("ArgsEscaped", boolean)?.unwrap_or(false);
     config.shell = members.optional("Shell", strings)?;
+    config.on_build = members.optional("OnBuild", strings)?.unwrap_or_default();
     config.healthcheck = members.optional("Healthcheck", healthcheck)?;
     if let Some(bad) = config.env.iter().find(|variable| !variable.contains('=')) {
         return Err(members.problem("Env", format!("{bad:?} has no '='")));
@@ -198,7 +194,11 @@ fn text(value: &Value) -> Option<String> {
 fn healthcheck(value: &Value) -> Option<super::Healthcheck> {
     let numbers =
         super::HEALTHCHECK_NUMBERS.map(|name| value.get(name).and_then(Value::as_number).unwrap_or(0));
-    Some(super::Healthcheck { test: strings(value.get("Test")?)?, numbers })
+    let test = match value.as_object().map(|_| value.get("Test"))? {
+        None | Some(Value::Null) => Vec::new(),
+        Some(test) => strings(test)?,
+    };
+    Some(super::Healthcheck { test, numbers })
 }
 
 fn boolean(value: &Value) -> Option<bool> {

@@ -106,7 +106,7 @@ fn configs_that_mean_two_things_are_refused() {
         ("\"User\":\"1000\"", "\"User\":\"1000\",\"User\":\"0\"", "comes twice"),
         ("\"User\":\"1000\"", "\"User\":\"1000\",\"user\":\"0\"", "unknown member"),
         ("\"User\":\"1000\"", "\"User\":1000", "wrong type"),
-        ("\"User\":\"1000\"", "\"OnBuild\":[\"RUN x\"]", "unknown member"),
+        ("\"User\":\"1000\"", "\"OnStart\":[\"RUN x\"]", "unknown member"),
         ("\"User\":\"1000\"", "\"Memory\":{}", "unknown member"),
         ("\"User\":\"1000\"", "\"Healthcheck\":{}", "wrong type"),
         ("\"PATH=", "\"PATH", "has no '='"),

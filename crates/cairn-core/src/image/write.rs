@@ -123,6 +123,7 @@ fn execution(config: &Config) -> Value {
         fields.extend(numbers.map(|(name, number)| (name, Value::Number(number))));
         members.push(("Healthcheck", Value::object(fields)));
     }
+    push_list(&mut members, "OnBuild", Some(&config.on_build));
     push_list(&mut members, "Shell", config.shell.as_ref());
     Value::object(members)
 }

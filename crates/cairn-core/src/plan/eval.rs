@@ -264,6 +264,14 @@ impl Planner<'_> {
                 let config = base(&image).ok_or_else(|| {
                     self.recipe.error(span, format!("image {image} is not there"), "a built image")
                 })?;
+                if !config.on_build.is_empty() {
+                    let message = format!("image {image} has ONBUILD lines, which cairn does not run");
+                    return Err(self.recipe.error(
+                        span,
+                        message,
+                        "another base, or COPY --from for its files",
+                    ));
+                }
                 (State::on_image(config), Base::Image(image))
             }
         };

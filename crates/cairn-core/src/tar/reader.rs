@@ -67,8 +67,8 @@ pub struct Reader<R: Read> {
     /// The current entry has holes.
     sparse: Option<Sparse>,
     done: bool,
-    /// Extended attributes are skipped instead of refused.
-    skips_attributes: bool,
+    /// It is another builder's layer: extended attributes are skipped, and whiteouts have more forms.
+    is_foreign: bool,
     /// Some entry had file capabilities.
     had_capabilities: bool,
 }
@@ -90,14 +90,14 @@ impl<R: Read> Reader<R> {
             mtime: (0, 0),
             sparse: None,
             done: false,
-            skips_attributes: false,
+            is_foreign: false,
             had_capabilities: false,
         }
     }
 
     /// A reader for the layers of any builder: an archive whose extended attributes are skipped.
     pub fn foreign(source: R) -> Reader<R> {
-        Reader { skips_attributes: true, ..Reader::new(source, Accept::Archive) }
+        Reader { is_foreign: true, ..Reader::new(source, Accept::Archive) }
     }
 
     /// Whether file capabilities were among the skipped attributes.
@@ -226,7 +226,11 @@ impl<R: Read> Reader<R> {
             }
             name.pop();
         }
-        let (path, kind) = deletion(name, kind);
+        // Overlay file systems ignore this marker at the top, and images that have one rely on that.
+        if self.is_foreign && name == OPAQUE && kind == (Kind::File { size: 0 }) {
+            return Ok(None);
+        }
+        let (path, kind) = deletion(name, kind, self.is_foreign);
         let mode = self.octal("mode", &block[100..108])?;
         // Old engines put the file type into the mode, too.
         let type_bits = if self.accept == Accept::Canonical { 0 } else { 0o170000 };
@@ -376,7 +380,7 @@ impl<R: Read> Reader<R> {
         let accepted = match self.accept {
             Accept::Canonical => known,
             Accept::Layer => known || harmless,
-            Accept::Archive => !decisive || self.skips_attributes,
+            Accept::Archive => !decisive || self.is_foreign,
         };
         if !accepted {
             return Err(ReadError::Record { offset: self.start, key: key.to_owned() });
@@ -557,9 +561,10 @@ fn base_256(field: &[u8]) -> Option<u64> {
 }
 
 /// Turns the marker file of a deletion into the deletion.
-fn deletion(name: Vec<u8>, kind: Kind) -> (Vec<u8>, Kind) {
+fn deletion(name: Vec<u8>, kind: Kind, may_be_link: bool) -> (Vec<u8>, Kind) {
     let start = name.iter().rposition(|byte| *byte == b'/').map_or(0, |at| at + 1);
-    if kind != (Kind::File { size: 0 }) || !name[start..].starts_with(WHITEOUT) {
+    let is_empty = kind == (Kind::File { size: 0 }) || may_be_link && matches!(kind, Kind::Hardlink { .. });
+    if !is_empty || !name[start..].starts_with(WHITEOUT) {
         // A marker that is anything else is refused with its name, as a path.
         return (name, kind);
     }

@@ -2,6 +2,9 @@
 
 use super::BuildOptions;
 use crate::Workspace;
+use crate::trust::SiteOptions;
+use cairn_app::images::import_layout;
+use cairn_app::publishers::Download;
 use cairn_build::Engine;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
@@ -43,6 +46,15 @@ impl Workspace {
         Ok(engine)
     }
 
+    /// The pinned image that the value of a `--build-context` names, if it names one.
+    pub(crate) fn context_image(&self, value: &str) -> Result<Option<String>> {
+        let Some(location) = value.strip_prefix("oci-layout://") else {
+            return Ok(value.contains('@').then(|| value.trim_start_matches("docker-image://").to_owned()));
+        };
+        let from = self.publishers(&SiteOptions::default(), Download::Never)?;
+        Ok(Some(format!("oci-layout@{}", import_layout(&from, location)?)))
+    }
+
     /// The two packages of `NAME=OTHER`. An image is added to the tree as a package.
     fn stand_in(&self, tree: &mut Tree, given: &str) -> Result<(Name, Name)> {
         let expected = |what: &str| Failure::usage(format!("--build-context {given}: expected {what}"));
@@ -50,11 +62,9 @@ impl Workspace {
             return Err(expected("NAME=OTHER, two packages").suggest("list    # every package"));
         };
         let name = self.lookup_in(tree).find(name)?;
-        let other = if other.contains('@') {
-            tree.add_image(&name, other.trim_start_matches("docker-image://"))
-                .map_err(|why| expected(&why))?
-        } else {
-            self.lookup_in(tree).find(other)?
+        let other = match self.context_image(other)? {
+            Some(image) => tree.add_image(&name, &image).map_err(|why| expected(&why))?,
+            None => self.lookup_in(tree).find(other)?,
         };
         Ok((name, other))
     }

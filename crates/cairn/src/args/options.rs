@@ -84,7 +84,7 @@ pub struct Build {
     /// Send $CAIRN_REMOTE_TOKEN and the headers even without TLS
     #[arg(long, requires = "remote")]
     pub remote_insecure: bool,
-    /// Build as if NAME were another package, or IMAGE@sha256:…, for example to see whether an
+    /// Build as if NAME were another package, IMAGE@sha256:… or oci-layout://DIR, for example to see whether an
     /// image depends on the compiler that its build began with. Can be given several times
     #[arg(long, value_name = "NAME=OTHER", conflicts_with = "update")]
     pub build_context: Vec<String>,

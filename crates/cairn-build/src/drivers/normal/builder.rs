@@ -13,6 +13,9 @@ use cairn_core::tar::{Entry, Kind, order};
 
 use super::{Content, Node, NormalError, write};
 
+/// How many links a path may lead through, as in Linux.
+const MAX_LINKS: usize = 40;
+
 pub struct Builder<'a> {
     store: &'a Store,
     scratch: File,
@@ -78,6 +81,55 @@ impl<'a> Builder<'a> {
         }
         self.add_parents(&entry)?;
         self.insert(entry, content)
+    }
+
+    /// Adds an entry of an image's layer, where a path may lead through one of the layer's links to a directory.
+    pub fn add_through_links(&mut self, mut entry: Entry, data: impl Read) -> Result<(), NormalError> {
+        if let Kind::Hardlink { target } = &mut entry.kind {
+            self.follow_links(target);
+        }
+        self.follow_links(&mut entry.path);
+        self.add(entry, data)
+    }
+
+    /// A path stays as it is if a link leads to no known directory, so that the writer refuses it.
+    fn follow_links(&self, path: &mut Vec<u8>) {
+        for _ in 0..MAX_LINKS {
+            let mut slashes = (0..path.len()).filter(|at| path[*at] == b'/');
+            let Some(end) = slashes.find(|end| self.link_target(&path[..*end]).is_some()) else { return };
+            let Some(directory) = self.resolve_directory(&path[..end]) else { return };
+            let rest = &path[end + usize::from(directory.is_empty())..];
+            *path = [&directory, rest].concat();
+        }
+    }
+
+    /// The directory of the image that a path leads to, without any link in its name.
+    fn resolve_directory(&self, path: &[u8]) -> Option<Vec<u8>> {
+        let mut pending: Vec<&[u8]> = path.rsplit(|byte| *byte == b'/').collect();
+        let (mut reached, mut links) = (Vec::new(), 0..MAX_LINKS);
+        while let Some(name) = pending.pop() {
+            match name {
+                b"" | b"." => {}
+                b".." => drop(reached.pop()),
+                _ => reached.push(name),
+            }
+            if let Some(target) = self.link_target(&reached.join(&b'/')) {
+                links.next()?;
+                reached.truncate(if target.starts_with(b"/") { 0 } else { reached.len() - 1 });
+                pending.extend(target.rsplit(|byte| *byte == b'/'));
+            }
+        }
+        let path = reached.join(&b'/');
+        let entry =
+            self.nodes.get(&(path.clone(), false)).map(|node| &node.entry).or(self.directories.get(&path));
+        (path.is_empty() || entry?.kind == Kind::Dir).then_some(path)
+    }
+
+    fn link_target(&self, path: &[u8]) -> Option<&[u8]> {
+        match &self.nodes.get(&(path.to_vec(), false))?.entry.kind {
+            Kind::Symlink { target } => Some(target),
+            _ => None,
+        }
     }
 
     /// Stores the layer. What is added afterwards goes into the next one.
