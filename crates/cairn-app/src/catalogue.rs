@@ -1,6 +1,8 @@
 //! The current image of each package that a publisher offers.
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
+use std::path::Path;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -8,7 +10,7 @@ use cairn_core::index::Index;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
+use cairn_core::tree::{Name, read_text};
 use cairn_core::url::is_url;
 use cairn_fetch::image::{document, evidence};
 use cairn_trust::gate::{Accept, Gate};
@@ -17,6 +19,7 @@ use cairn_trust::pins;
 use cairn_trust::publisher::Publisher;
 
 use crate::indexes::Documents;
+use crate::pin::PACKAGE_NAMES;
 use crate::publishers::Publishers;
 use crate::settings::Settings;
 use crate::verdicts;
@@ -29,6 +32,7 @@ pub struct Catalogue {
     /// Each package's image and tag.
     pub images: BTreeMap<Name, (Digest, String)>,
     gate: Option<Gate>,
+    package_names: OnceCell<String>,
 }
 
 /// What a place shows to a client that has no fingerprint for it.
@@ -72,8 +76,7 @@ impl Catalogue {
                 Offer::Signed if hint.is_some() => return Catalogue::open(from, address, hint, None),
                 Offer::Signed => return Err(Publisher::new(&from.state, address).unknown()),
                 Offer::Unsigned(listing) => {
-                    let images = latest(&listing, from.platform);
-                    let catalogue = Catalogue { address: address.to_owned(), root: None, images, gate: None };
+                    let catalogue = Catalogue::unsigned(address, latest(&listing, from.platform));
                     return Ok(catalogue.with_indexes(from, &listing));
                 }
                 Offer::Unreachable(why) => failure = failure.cause(format!("{place}: {why}")),
@@ -104,11 +107,12 @@ impl Catalogue {
     }
 
     /// What a package tree records, under the name that it signs.
-    pub fn of_tree(gate: Gate) -> Catalogue {
+    pub fn of_tree(gate: Gate, root: &Path) -> Catalogue {
         let address = gate
             .judge()
             .map_or("localhost".to_owned(), |judge| pins::address(&judge.trust.policy.repository));
-        Catalogue::of(&address, gate)
+        let package_names = read_text(root, PACKAGE_NAMES).ok().flatten().unwrap_or_default();
+        Catalogue { package_names: package_names.into(), ..Catalogue::of(&address, gate) }
     }
 
     fn of(address: &str, gate: Gate) -> Catalogue {
@@ -121,7 +125,25 @@ impl Catalogue {
             root: gate.judge().ok().map(|judge| judge.trust.known.digest),
             images: images.collect(),
             gate: Some(gate),
+            package_names: OnceCell::new(),
         }
+    }
+
+    pub(crate) fn unsigned(address: &str, images: BTreeMap<Name, (Digest, String)>) -> Catalogue {
+        Catalogue {
+            address: address.to_owned(),
+            root: None,
+            images,
+            gate: None,
+            package_names: OnceCell::new(),
+        }
+    }
+
+    /// The publisher's table of other distributions' package names, which is not signed. Empty if it has none.
+    pub(crate) fn package_names(&self, from: &Publishers<'_>) -> &str {
+        let read = |place: &String| String::from_utf8(document(from.store, place, PACKAGE_NAMES).ok()?).ok();
+        self.package_names
+            .get_or_init(|| from.places(&self.address).iter().find_map(read).unwrap_or_default())
     }
 
     /// The names that the images in a published directory go by: its URL, and the name that it was published for.
@@ -270,6 +292,43 @@ fn image_addresses(place: &str, stated: &str) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::pin::tests::offline;
+    use crate::publishers::Download;
+    use cairn_core::store::Store;
+
+    #[test]
+    fn an_unsigned_list_is_only_used_if_nothing_says_that_the_publisher_signs() {
+        let (fingerprint, signed) = (Some(Digest::of(b"root")), "index.json evidence.sha256");
+        for (mirrors, root, hint, expected) in [
+            (&["index.json"][..], None, None, "unsigned"),
+            (&["other", "index.json"], None, None, "unsigned"),
+            (&["index.json"], None, fingerprint, "unsigned"),
+            (&["index.json"], fingerprint, None, "cannot get the signatures"),
+            (&[signed], None, None, "its root is not known"),
+            (&[signed, "index.json"], None, None, "its root is not known"),
+            (&[signed], None, fingerprint, "cannot get the signatures"),
+            (&["other"], None, None, "cannot list the images"),
+        ] {
+            let dir = tempfile::tempdir().expect("a directory");
+            let mirror = |files: &&str| {
+                let place = dir.path().join(files);
+                std::fs::create_dir(&place).expect("a directory");
+                files.split(' ').for_each(|file| std::fs::write(place.join(file), "{}").expect("a file"));
+                place.display().to_string()
+            };
+            let store = Store::open(&dir.path().join("store")).expect("a store");
+            let from = Publishers {
+                mirrors: mirrors.iter().map(mirror).collect(),
+                download: Download::Required,
+                ..offline(&store)
+            };
+            let found = match Catalogue::open(&from, "localhost", root, hint) {
+                Ok(catalogue) => catalogue.root.map_or("unsigned", |_| "signed").to_owned(),
+                Err(failure) => failure.line(),
+            };
+            assert!(found.contains(expected), "{mirrors:?}, {root:?}, {hint:?}: {found}");
+        }
+    }
 
     #[test]
     fn pins_get_a_name_that_docker_can_pull() {

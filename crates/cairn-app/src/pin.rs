@@ -1,16 +1,33 @@
-//! `cairn pin`: the edits that bring the images in a Dockerfile up to date. No other byte changes.
+//! `cairn pin`: the edits that move a Dockerfile to a publisher's current images and keep its meaning.
+//!
+//! First each image gets its pin; `original` chooses the replacement for one from elsewhere. Then `stage` translates
+//! the lines that depend on those images, and names the ones that it cannot. No other byte changes.
+//! `pin/cases` has an example of each rule.
 
+mod account_command;
+mod compilers;
+mod conflicts;
 mod document;
-mod names;
-mod paths;
+mod edits;
+mod line;
+mod original;
+mod outcome;
+mod package_manager;
+mod package_names;
+mod pallets;
+mod pinned;
+mod project;
+mod shell;
+mod stage;
+#[cfg(test)]
+pub(crate) mod tests;
+mod versions;
 
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use cairn_core::containerfile::Span;
-use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::split_tag;
-use cairn_core::tree::Name;
 use cairn_trust::pins;
 
 use crate::catalogue::Catalogue;
@@ -19,77 +36,72 @@ use crate::settings::Settings;
 use crate::{images, locks};
 pub use document::Document;
 use document::Use;
+use original::Original;
+use outcome::Remark;
+pub use outcome::{Outcome, Remarks};
+pub use package_names::PACKAGE_NAMES;
+use package_names::{Match, Replacement};
+use pinned::Pinned;
+use project::Project;
 
 pub struct Pinner<'a> {
     pub from: &'a Publishers<'a>,
     /// The publishers that the file names. Images from stagex and Docker's official ones move to the first.
     pub catalogues: &'a [Catalogue],
-
     pub unvouched: bool,
     /// Only look: images from elsewhere that have a digest are left as they are.
     pub check: bool,
 }
 
-#[derive(Default)]
-pub struct Outcome<'a> {
-    /// The new text for each range of bytes.
-    edits: BTreeMap<(u32, u32), String>,
-    /// Each of these is `FILE:LINE: TEXT`.
-    pub changes: Vec<String>,
-    pub warnings: Vec<String>,
-    /// One for each image that is left without an acceptable pin.
-    pub problems: Vec<Failure>,
-    used: Vec<(&'a Catalogue, Name)>,
-}
-
-/// An image that replaces one from elsewhere.
-struct Moved {
-    name: String,
-    digest: Digest,
-    version: String,
-}
-
 impl<'a> Pinner<'a> {
-    pub fn plan(&self, document: &Document, settings: &Settings) -> Outcome<'a> {
-        let mut outcome = Outcome { warnings: document.skipped.clone(), ..Outcome::default() };
-        // By where the old name stands.
-        let mut moved = BTreeMap::new();
-        for image in document.uses().iter().filter(|image| !locks::is_lock(settings, &image.name)) {
-            let span = image.word.span();
-            match self.one(document, image, &mut outcome) {
-                Ok(new) => moved.extend(new.map(|new| (span.start, new))),
-                Err(why) => outcome.problems.push(Failure { what: document.at(span, &why.what), ..why }),
+    pub fn plan(&self, document: &'a Document, settings: &Settings) -> Outcome<'a> {
+        let (mut outcome, project) = (Outcome::new(document), Project::of(document));
+        let (mut pinned, mut foreign) = (BTreeMap::new(), Vec::new());
+        for image in document.uses().into_iter().filter(|image| !locks::is_lock(settings, &image.name)) {
+            let result = match self.publisher_of(&image) {
+                Some((catalogue, path)) => self.refresh(&image, catalogue, &path, &mut outcome).map(Some),
+                None if !self.check => self.translate(document, &project, &image, &mut outcome),
+                None if image.digest.is_some() => continue,
+                None => Err(Failure::failed(format!("{} is not pinned", image.name)).suggest("pin")),
+            };
+            match result {
+                Ok(Some(new)) => drop(pinned.insert(image.range().start, new)),
+                Ok(None) => foreign.push(image),
+                Err(why) => outcome.problems.push((image.range().start, why)),
             }
         }
         if !self.check {
-            paths::translate(self.from, document, &moved, &mut outcome);
+            let pins = outcome.edits.iter().count();
+            stage::translate_all(self, document, &project, &pinned, &mut outcome);
+            outcome.is_translation =
+                outcome.edits.iter().count() != pins || pinned.values().any(|image| image.original.is_some());
+        }
+        for image in foreign {
+            if !outcome.edits.covers(&image.range())
+                && let Err(why) = self.keep_foreign(document, &image, &mut outcome)
+            {
+                outcome.problems.push((image.range().start, why));
+            }
         }
         outcome
     }
 
-    fn one(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'a>) -> Result<Option<Moved>> {
+    /// The publisher whose address an image's name begins with, and the rest of the name.
+    fn publisher_of(&self, image: &Use<'_>) -> Option<(&'a Catalogue, String)> {
         let under =
             |catalogue: &'a Catalogue| Some((catalogue, pins::below(&catalogue.address, &image.name)?));
         // The publisher with the longest address has the shortest rest.
-        match self.catalogues.iter().filter_map(under).min_by_key(|(_, path)| path.len()) {
-            Some((catalogue, path)) => {
-                self.refresh(document, image, catalogue, &path, outcome).map(|()| None)
-            }
-            None if !self.check => self.translate(document, image, outcome),
-            None if image.digest.is_some() => Ok(None),
-            None => Err(Failure::failed(format!("{} is not pinned", image.name)).suggest("pin")),
-        }
+        self.catalogues.iter().filter_map(under).min_by_key(|(_, path)| path.len())
     }
 
     /// Moves one of a publisher's own images to its current digest.
     fn refresh(
         &self,
-        document: &Document,
         image: &Use<'_>,
         catalogue: &'a Catalogue,
         path: &str,
         outcome: &mut Outcome<'a>,
-    ) -> Result<()> {
+    ) -> Result<Pinned> {
         let package =
             pins::package(path).ok_or_else(|| Failure::failed(format!("{path} is not a package name")))?;
         if self.check
@@ -100,90 +112,98 @@ impl<'a> Pinner<'a> {
         }
         // Settings that record a publisher without signers have accepted that already.
         let is_known_unsigned = self.check && catalogue.root.is_none();
-        let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?;
-        if image.digest != Some(*digest) {
-            outcome.set(document, image, &retagged(&image.name, version), *digest);
+        let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?.clone();
+        if image.digest != Some(digest) {
+            outcome.set(image, &retagged(&image.name, &version), digest);
+            let remark = image.tag().and_then(|old| versions::of_update(&package, old, &version));
+            remark.into_iter().for_each(|remark| outcome.remark(image.range().start, remark));
         }
-        outcome.used.push((catalogue, package));
-        Ok(())
+        outcome.used.push((catalogue, package.clone()));
+        Ok(Pinned {
+            name: catalogue.image_name(&package),
+            package,
+            digest,
+            version,
+            original: None,
+            contained: OnceCell::new(),
+        })
     }
 
     /// Replaces an image from elsewhere with the first publisher's equivalent, if it has one.
     fn translate(
         &self,
         document: &Document,
+        project: &Project,
         image: &Use<'_>,
         outcome: &mut Outcome<'a>,
-    ) -> Result<Option<Moved>> {
-        let mut candidates = names::candidates(&image.name, image.is_built_in).into_iter();
-        let equivalent =
-            |catalogue: &'a Catalogue| Some((catalogue, candidates.find(|name| catalogue.has(name))?));
-        let Some((catalogue, package)) = self.catalogues.first().and_then(equivalent) else {
-            return self.foreign(document, image, outcome).map(|()| None);
+    ) -> Result<Option<Pinned>> {
+        let Some(catalogue) = self.catalogues.first() else { return Ok(None) };
+        let original = Original::of(&image.name);
+        let package = match &original {
+            Some(_) if !self.reasons_to_stay(document, image).is_empty() => None,
+            Some(old) => {
+                old.replacement(catalogue, compilers::needs_dev_pallet(document, project, image, old))
+            }
+            None => original::own_name(&image.name).filter(|name| catalogue.has(name)),
         };
+        let Some(package) = package else { return Ok(None) };
         let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
         let name = catalogue.image_name(&package);
         let written = if image.tag().is_some() { format!("{name}:{version}") } else { name.clone() };
-        outcome.set(document, image, &written, digest);
-        for remark in names::remarks(image, &package, &version) {
-            outcome.warnings.push(document.at(image.word.span(), &remark));
+        outcome.set(image, &written, digest);
+        outcome.used.push((catalogue, package.clone()));
+        let pinned = Pinned { package, name, digest, version, original, contained: OnceCell::new() };
+        for remark in pinned.remarks(document, project, image) {
+            outcome.remark(image.range().start, remark);
         }
-        outcome.used.push((catalogue, package));
-        Ok(Some(Moved { name, digest, version }))
+        Ok(Some(pinned))
     }
 
-    fn foreign(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'_>) -> Result<()> {
-        let what = format!("cannot translate {}: the publisher has no such image", image.name);
+    /// A Debian or Ubuntu image that has a digest builds as it is, so it only moves if all its packages can.
+    /// Returns those that cannot.
+    fn reasons_to_stay<'d>(&self, document: &'d Document, image: &Use<'_>) -> Vec<&'d str> {
+        let is_debian = Original::of(&image.name).is_some_and(|old| is_in("debian ubuntu", &old.name));
+        let Some(stage) = image.base_of.filter(|_| is_debian && image.digest.is_some()) else {
+            return Vec::new();
+        };
+        let names =
+            document.lines_from(stage).flat_map(|line| &line.commands).flat_map(package_manager::installed);
+        names.filter(|name| self.replacement(name).is_none()).collect()
+    }
+
+    /// What replaces a package of Alpine or Debian. The last resort is the publisher's package of the same name.
+    fn replacement(&self, name: &str) -> Option<Replacement> {
+        let catalogue = self.catalogues.first()?;
+        package_names::find(name, || catalogue.package_names(self.from)).or_else(|| {
+            let mut names =
+                ["core", "user"].into_iter().filter_map(|group| format!("{group}/{name}").parse().ok());
+            Some(Replacement {
+                packages: vec![names.find(|name| catalogue.has(name))?],
+                quality: Match::Similar,
+            })
+        })
+    }
+
+    fn keep_foreign(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'_>) -> Result<()> {
+        let missing = self.reasons_to_stay(document, image);
+        let missing = if missing.is_empty() { "such image".to_owned() } else { missing.join(", ") };
+        let what = format!("cannot translate {}: the publisher has no {missing}", image.name);
         if image.digest.is_none() {
             let failure = Failure::failed(&what);
             if !self.unvouched {
                 return Err(failure
                     .hint("choose another image, or add --unvouched to pin it as its registry has it now"));
             }
-            outcome.set(
-                document,
-                image,
-                &image.name,
-                images::resolve_tag(&image.name).map_err(|why| failure.cause(why))?,
-            );
+            let hint =
+                "check the name; if it stands for a local image, give it to cairn build with --build-context";
+            let digest = images::resolve_tag(&image.name).map_err(|why| failure.cause(why).hint(hint))?;
+            outcome.set(image, &image.name, digest);
         }
-        outcome
-            .warnings
-            .push(document.at(image.word.span(), &format!("{what}; it stays, and nobody vouches for it")));
+        outcome.remark(
+            image.range().start,
+            Remark::Warning(format!("{what}; it stays, and nobody vouches for it")),
+        );
         Ok(())
-    }
-}
-
-impl Outcome<'_> {
-    fn set(&mut self, document: &Document, image: &Use<'_>, name: &str, digest: Digest) {
-        if image.name != name || image.digest != Some(digest) {
-            let (span, text) = document.replacement(image, name, digest);
-            // Two lines can share an argument and need different images.
-            let is_taken = self.edits.get(&(span.start, span.end)).is_some_and(|other| *other != text);
-            if is_taken {
-                self.edit(document, image.word.span(), format!("{name}@{digest}"))
-            } else {
-                self.edit(document, span, text)
-            }
-        }
-    }
-
-    fn edit(&mut self, document: &Document, span: Span, text: String) {
-        let change = document
-            .at(span, &format!("{} -> {text}", &document.text[span.start as usize..span.end as usize]));
-        if self.edits.insert((span.start, span.end), text).is_none() {
-            self.changes.push(change);
-        }
-    }
-
-    /// Records the publishers, and then edits the file, so that no new pin is ever left unjudged.
-    pub fn apply(&self, document: &Document, settings: &mut Settings) -> Result<()> {
-        self.used.iter().try_for_each(|(catalogue, package)| catalogue.record(settings, package))?;
-        let mut text = document.text.clone();
-        for ((start, end), new) in self.edits.iter().rev() {
-            text.replace_range(*start as usize..*end as usize, new);
-        }
-        if self.edits.is_empty() { Ok(()) } else { document.write(&text) }
     }
 }
 
@@ -195,14 +215,7 @@ fn retagged(name: &str, version: &str) -> String {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_version_in_a_tag_follows_the_new_digest() {
-        for (old, new) in [("h:80/a", "h:80/a"), ("h/a:latest", "h/a:latest"), ("h:80/a:1", "h:80/a:2")] {
-            assert_eq!(retagged(old, "2"), new);
-        }
-    }
+/// Whether a word is in a list of words that are separated by spaces.
+fn is_in(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
 }

@@ -109,7 +109,7 @@ impl Workspace {
         settings: &Settings,
         is_used: &dyn Fn(&str) -> bool,
     ) -> Result<Vec<Catalogue>> {
-        let at_hand = &|| Some(Catalogue::of_tree(self.gate().ok()?));
+        let at_hand = &|| Some(Catalogue::of_tree(self.gate().ok()?, self.root().ok()?));
         CatalogueSearch {
             from,
             settings,

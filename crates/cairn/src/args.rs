@@ -199,7 +199,7 @@ pub enum ExtendedCommand {
     #[command(after_help = "Example:
   cairn push registry.example.org/team python")]
     Push(Push),
-    /// Write or update the image digests in a Dockerfile
+    /// Move a Dockerfile to a publisher's images, or update its digests
     Pin(Pin),
     /// Write the Containerfile of a minimal image from package names
     Compose(Compose),

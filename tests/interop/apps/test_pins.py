@@ -12,7 +12,9 @@ class Pins(ApplicationTest):
     def setUp(self) -> None:
         super().setUp()
         self.world = World(signed())
-        self.fingerprint = re.search("sha256:[0-9a-f]{64}", self.world.cairn("ada", "policy", "show"))[0]
+        self.fingerprint = re.search(
+            "sha256:[0-9a-f]{64}", self.world.cairn("ada", "policy", "show")
+        )[0]
         self.site = ["--from", HOST, "--root", self.fingerprint]
 
     def pinned(self) -> None:
@@ -34,7 +36,10 @@ class Pins(ApplicationTest):
         top, base = map(self.world.recorded, (TOP, BASE))
         self.assertEqual(self.read("Dockerfile"), text(f"@{top}", f"@{base}", base[7:]))
         self.assertEqual((self.dir / "Dockerfile").stat().st_mode & 0o777, 0o600)
-        self.assertEqual(self.read("cairn.toml"), f'# Ours.\n\n[publishers]\n"{HOST}" = "{self.fingerprint}"\n')
+        self.assertEqual(
+            self.read("cairn.toml"),
+            f'# Ours.\n\n[publishers]\n"{HOST}" = "{self.fingerprint}"\n',
+        )
 
     def test_a_replaced_pin_builds_with_a_warning_and_fails_the_check(self) -> None:
         self.pinned()
@@ -46,7 +51,9 @@ class Pins(ApplicationTest):
         self.cairn("pin")
         self.assertNotIn("Warning", self.cairn("build", "."))
 
-    def test_an_objection_below_a_pin_stops_even_a_cached_or_offline_build(self) -> None:
+    def test_an_objection_below_a_pin_stops_even_a_cached_or_offline_build(
+        self,
+    ) -> None:
         self.pinned()
         self.digest()
         self.world.dispute(BASE)
@@ -63,7 +70,9 @@ class Pins(ApplicationTest):
         self.write("cairn.toml", f'[publishers]\n"{HOST}" = "unsigned"\n')
         self.cairn("build", ".", status=4)
 
-    def test_a_build_works_without_the_publisher_until_the_snapshot_expires(self) -> None:
+    def test_a_build_works_without_the_publisher_until_the_snapshot_expires(
+        self,
+    ) -> None:
         self.write("ci/Dockerfile", f"FROM images.example/{TOP}\n")
         self.environment["CAIRN_IMAGES"] = str(self.world.site)
         self.cairn("pin", "ci/Dockerfile", "--root", self.fingerprint)
@@ -71,7 +80,9 @@ class Pins(ApplicationTest):
         self.cairn(*build)
         shutil.rmtree(self.world.site)
         self.cairn(*build, "--offline", "--no-cache")
-        self.assertIn("expired", self.cairn(*build, "--offline", status=4, **shifted_clock(31)))
+        self.assertIn(
+            "expired", self.cairn(*build, "--offline", status=4, **shifted_clock(31))
+        )
 
     def test_an_unreachable_publisher_gives_a_warning(self) -> None:
         self.pinned()
@@ -94,7 +105,12 @@ class Pins(ApplicationTest):
 
     def test_a_file_moves_from_stagex_and_the_official_images(self) -> None:
         self.unsigned(
-            {"pallet/python-dev": "/a", "pallet/python": "/b", "pallet/go-dev": "/c", "user/jq": "/usr/bin/jq"}
+            {
+                "pallet/python-dev": "/a",
+                "pallet/python": "/b",
+                "pallet/go-dev": "/c",
+                "user/jq": "/usr/bin/jq",
+            }
         )
         old = f"@sha256:{'0' * 64}"
         self.write(
@@ -106,41 +122,86 @@ class Pins(ApplicationTest):
         self.cairn("pin", "--from", HOST, status=4)
         said = self.cairn("pin", "--from", HOST, "--unvouched")
         self.assertEqual(
-            re.sub("@sha256:[0-9a-f]{64}", "@", self.read("Dockerfile")).replace(HOST, ""),
+            re.sub("@sha256:[0-9a-f]{64}", "@", self.read("Dockerfile")).replace(
+                HOST, ""
+            ),
             "FROM /user/jq@ AS jq\nFROM /pallet/go-dev:3.13.1@\nFROM stagex/user-none@\n"
             "FROM /pallet/python-dev:3.13.1@ AS build\nRUN apt-get install -y a\nFROM /pallet/python@\n"
+            'USER 0:0\nWORKDIR /\nENTRYPOINT []\nCMD ["python3"]\n'
             "COPY --from=jq /usr/bin/jq /nsm.ko /\nCOPY --from=build /usr/local/lib/python3.13/site-packages /p\n",
         )
-        self.assertEqual(re.findall(r"Dockerfile:(\d): cannot translate", said), ["3", "5", "7"])
+        self.assertEqual(
+            re.findall(r"Dockerfile:(\d+): cannot translate", said), ["3", "5", "11"]
+        )
+        self.assertIn("\n RUN apt-get install -y a\n-FROM python\n", said)
         self.assertIn("not 3.12", said)
         self.assertRegex(self.cairn("build", "--target=jq", "."), "Warning.*no signers")
 
-    def test_pin_names_the_lines_that_would_fail_for_lack_of_a_user_or_tool(self) -> None:
-        self.unsigned({"pallet/base": "/a", "pallet/node": "/b", "pallet/node-dev": "/c", "core/busybox": "/d"})
+    def test_a_later_run_corrects_paths_and_installs_packages_by_the_publishers_names(
+        self,
+    ) -> None:
+        self.unsigned(
+            {
+                "pallet/base": "/a",
+                "user/jq": "/usr/bin/jq",
+                "user/tool": "/usr/bin/tool",
+            }
+        )
+        (self.world.site / "package-names.tsv").write_text("user/tool\ttool-cli\t-\n")
         self.write(
             "Dockerfile",
-            "FROM alpine\nRUN mkdir /app\nFROM node\nUSER node\nRUN yarn\nFROM node\nUSER node\n"
-            "FROM stagex/core-busybox\nRUN npm install -g corepack@latest && corepack enable\n",
+            f"FROM {HOST}/pallet/base\nRUN apk add tool-cli\nCOPY --from={HOST}/user/jq /bin/jq /",
         )
-        said = self.cairn("pin", "--from", HOST, "--unvouched")
-        self.assertRegex(said, "Dockerfile:1: .*add USER 0")
-        self.assertEqual(re.findall(r"Dockerfile:(\d): cannot translate", said), ["5", "7"])
-        self.assertIn(f"{HOST}/core/busybox@", self.read("Dockerfile"))
+        self.cairn("pin", "--from", HOST, status=4)
+        self.assertRegex(
+            self.cairn("pin", "--from", HOST, "--unvouched"),
+            "tool-cli becomes user/tool.*not signed",
+        )
+        out = self.files()
+        self.assertTrue((out / "jq").exists() and (out / "usr/bin/tool").exists())
+
+    def test_an_install_command_does_not_bring_in_a_disputed_package(self) -> None:
+        self.world.define("pallet/shell", "1")
+        self.world.cairn("ada", "build", "--update")
+        self.world.dispute(BASE)
+        self.world.publish()
+        self.write("Dockerfile", "FROM pallet/shell\nRUN apk add base\n")
+        said = self.cairn(
+            "pin", "--unvouched", status=4, CAIRN_TREE=str(self.world.tree)
+        )
+        self.assertIn(f"Dockerfile:2: {BASE}", said)
+        self.assertNotIn("COPY", self.read("Dockerfile"))
 
     def test_compose_writes_an_image_and_lint_sees_a_file_overwritten(self) -> None:
         self.cairn("compose", "base", "top", *self.site)
         self.cairn("compose", "base", status=2)
         self.assertEqual((self.files() / "below/file").read_text(), "core/base 1")
-        self.assertRegex(self.cairn("lint", ".", status=1), "Containerfile:3: .*overwrites.*/file")
+        self.assertRegex(
+            self.cairn("lint", ".", status=1), "Containerfile:3: .*overwrites.*/file"
+        )
 
-    def test_a_team_signs_its_application_and_loses_it_with_a_withdrawn_pin(self) -> None:
+    def test_a_team_signs_its_application_and_loses_it_with_a_withdrawn_pin(
+        self,
+    ) -> None:
         def by(who: str, *words: object, status: int = 0) -> str:
             # They are also the distribution's signers, with the same stores.
-            return self.cairn("--home", self.world.root / who, *words, status=status, CAIRN_PERSON=who)
+            return self.cairn(
+                "--home", self.world.root / who, *words, status=status, CAIRN_PERSON=who
+            )
 
         self.pinned()
         for who in "ada", "bob", "dan", "ada":
-            by(who, "policy", "setup", who, "--people=3", "--organisation=a", "--repository=apps.example", "--gpg", who)
+            by(
+                who,
+                "policy",
+                "setup",
+                who,
+                "--people=3",
+                "--organisation=a",
+                "--repository=apps.example",
+                "--gpg",
+                who,
+            )
         by("ada", "build", "--update", "--allow-network", ".")
         by("ada", "sign", "--propose", "--vote", "--snapshot")
         self.cairn("verify", status=4)
@@ -148,7 +209,9 @@ class Pins(ApplicationTest):
         by("bob", "build")
         self.assertIn("+COPY . /app", by("bob", "review"))
         by("bob", "sign", "--review", "--vote", "--snapshot")
-        self.assertRegex(self.cairn("verify"), f"(?s)by ada[^\n]*--allow-network.*pins {HOST}/{TOP}")
+        self.assertRegex(
+            self.cairn("verify"), f"(?s)by ada[^\n]*--allow-network.*pins {HOST}/{TOP}"
+        )
         by("bob", "publish", self.root / "site")
 
         self.world.cairn("ada", "withdraw", TOP, "--reason=broken")

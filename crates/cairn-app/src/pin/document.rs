@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 use std::fs;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use cairn_core::atomic::write_whole;
-use cairn_core::containerfile::{Kind, Recipe, Span, Word, parse_application};
+use cairn_core::containerfile::{Recipe, Span, Word, parse_application};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::expand_global;
@@ -13,12 +14,30 @@ use cairn_core::reference::split_tag;
 use cairn_core::tree::application::read_dockerfile;
 use cairn_trust::pins;
 
+use super::line::{Line, Variables, range};
+use crate::settings::Settings;
+
 pub struct Document {
-    path: PathBuf,
+    pub(super) path: PathBuf,
     pub(super) text: String,
     pub(super) recipe: Recipe,
-    /// A message for each instruction that cairn refuses.
-    pub(super) skipped: Vec<String>,
+    /// The offset of each instruction that cairn refuses, and the reason.
+    pub(super) skipped: Vec<(usize, String)>,
+    /// One for each stage of the recipe.
+    pub(super) stages: Vec<Outline>,
+    /// The stage that becomes the application's image.
+    pub(super) target: usize,
+}
+
+/// A stage's lines, and its place among the other stages.
+pub(super) struct Outline {
+    /// The stage that its FROM names.
+    pub parent: Option<usize>,
+    pub lines: Vec<Line>,
+    /// As they are after its last line.
+    pub variables: Variables,
+    /// The target needs it.
+    is_built: bool,
 }
 
 /// A word that names an image.
@@ -27,11 +46,15 @@ pub(super) struct Use<'a> {
     /// With its tag, and with variables replaced.
     pub name: String,
     pub digest: Option<Digest>,
-    /// Some RUN line runs on it.
-    pub is_built_in: bool,
+    /// The stage whose FROM this is.
+    pub base_of: Option<usize>,
 }
 
 impl Use<'_> {
+    pub fn range(&self) -> Range<usize> {
+        range(self.word.span())
+    }
+
     pub fn tag(&self) -> Option<&str> {
         split_tag(&self.name).1
     }
@@ -39,19 +62,76 @@ impl Use<'_> {
 
 impl Document {
     /// An instruction that cairn refuses does not stop the others from being pinned, unless it names an image.
-    pub fn read(path: &Path) -> Result<Document> {
+    pub fn read(path: &Path, settings: &Settings) -> Result<Document> {
         let reading = format!("read {}", path.display());
         let text = read_dockerfile(path).map_err(doing(&reading))?;
         let (mut readable, mut skipped) = (text.clone(), Vec::new());
-        loop {
+        let recipe = loop {
             match parse_application(&path.to_string_lossy(), &readable) {
-                Ok(recipe) => return Ok(Document { path: path.to_owned(), text, recipe, skipped }),
+                Ok(recipe) => break recipe,
                 Err(error) if skipped.len() < 100 && blank(&mut readable, error.line as usize) => {
-                    skipped.push(format!("{}:{}: {}", error.path, error.line, error.message));
+                    let before = text.split_inclusive('\n').take((error.line as usize).saturating_sub(1));
+                    skipped.push((
+                        before.map(str::len).sum(),
+                        format!("{}; expected {}", error.message, error.expected),
+                    ));
                 }
                 Err(error) => return Err(doing(reading)(error)),
             }
+        };
+        let named =
+            |name: &String| recipe.stages.iter().position(|stage| stage.name == Some(name.to_lowercase()));
+        let target = settings.target.as_ref().and_then(named).unwrap_or(recipe.stages.len() - 1);
+        let mut document =
+            Document { path: path.to_owned(), text, recipe, skipped, stages: Vec::new(), target };
+        document.stages = document.outlines();
+        Ok(document)
+    }
+
+    fn outlines(&self) -> Vec<Outline> {
+        let (mut global, mut outlines) = (Variables::default(), Vec::<Outline>::new());
+        global.declare(&self.recipe.global_args, &Variables::default());
+        for (index, stage) in self.recipe.stages.iter().enumerate() {
+            let parent = self.stage(index, &stage.base);
+            let mut variables = parent.map(|parent| outlines[parent].variables.clone()).unwrap_or_default();
+            let read = |instruction| Line::read(&self.recipe, instruction, &mut variables, &global);
+            let lines = stage.instructions.iter().map(read).collect();
+            outlines.push(Outline { parent, lines, variables, is_built: index == self.target });
         }
+        for (index, stage) in self.recipe.stages.iter().enumerate().rev() {
+            for needed in stage.references().filter_map(|word| self.stage(index, word)) {
+                outlines[needed].is_built |= outlines[index].is_built;
+            }
+        }
+        outlines
+    }
+
+    /// A stage, and those that it is based on.
+    fn ancestry(&self, stage: usize) -> impl Iterator<Item = usize> {
+        std::iter::successors(Some(stage), |stage| self.stages[*stage].parent)
+    }
+
+    /// Whether the stage's layers are part of the application's image.
+    pub(super) fn is_shipped(&self, stage: usize) -> bool {
+        self.ancestry(self.target).any(|other| other == stage)
+    }
+
+    /// Whether the target needs the stage at this offset.
+    pub(super) fn is_built(&self, offset: usize) -> bool {
+        let stage = self.recipe.stages.iter().rposition(|stage| range(stage.span).start <= offset);
+        stage.is_none_or(|stage| self.stages[stage].is_built)
+    }
+
+    /// The lines of a stage and of those that it is based on.
+    pub(super) fn lines_up_to(&self, stage: usize) -> impl Iterator<Item = &Line> {
+        self.ancestry(stage).flat_map(|stage| &self.stages[stage].lines)
+    }
+
+    /// The lines of a stage and of those that are based on it.
+    pub(super) fn lines_from(&self, stage: usize) -> impl Iterator<Item = &Line> {
+        let derived =
+            (stage..self.stages.len()).filter(move |later| self.ancestry(*later).any(|one| one == stage));
+        derived.flat_map(|stage| &self.stages[stage].lines)
     }
 
     /// Whether it names an image under this address.
@@ -61,10 +141,6 @@ impl Document {
 
     pub(super) fn uses(&self) -> Vec<Use<'_>> {
         let stages = || self.recipe.stages.iter().enumerate();
-        let with_run = stages()
-            .filter(|(_, stage)| stage.instructions.iter().any(|line| matches!(line.kind, Kind::Run(_))));
-        let built_in: Vec<Span> =
-            with_run.map(|(index, stage)| self.origin(index, &stage.base).0.span()).collect();
         let mut uses = Vec::new();
         for (index, word) in
             stages().flat_map(|(index, stage)| stage.references().map(move |word| (index, word)))
@@ -76,7 +152,7 @@ impl Document {
                     word,
                     name: name.to_owned(),
                     digest: digest.parse().ok(),
-                    is_built_in: built_in.contains(&word.span()),
+                    base_of: (*word == self.recipe.stages[index].base).then_some(index),
                 });
             }
         }
@@ -123,15 +199,6 @@ impl Document {
     fn argument(&self, text: &str) -> Option<&Word> {
         let name = text.trim_matches('"').strip_prefix('$')?.trim_matches(['{', '}']);
         self.recipe.global_args.iter().rfind(|arg| arg.name == name)?.default.as_ref()
-    }
-
-    /// A message with its file and line in front.
-    pub(super) fn at(&self, span: Span, message: &str) -> String {
-        format!(
-            "{}:{}: {message}",
-            self.path.display(),
-            self.text[..span.start as usize].matches('\n').count() + 1
-        )
     }
 
     /// Replaces the file, or what it links to, and keeps its permissions.

@@ -2,7 +2,7 @@
 
 use crate::args::{Compose, Pin};
 use crate::output::{Output, count, print_json, visible};
-use cairn_app::pin::{Document, Outcome, Pinner};
+use cairn_app::pin::{Document, Outcome, Pinner, Remarks};
 use cairn_app::publishers::Download;
 use cairn_app::settings::Settings;
 use cairn_app::{compose, load};
@@ -20,43 +20,56 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     } else {
         args.file.clone()
     };
-    let document = Document::read(file.strip_prefix(".").unwrap_or(&file))?;
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&file)?);
+    let document = Document::read(file.strip_prefix(".").unwrap_or(&file), &settings)?;
     let from = workspace.publishers(&site, Download::Required)?;
     let catalogues = workspace.catalogues(&from, &site, &settings, &|address| document.mentions(address))?;
     let pinner =
         Pinner { from: &from, catalogues: &catalogues, unvouched: args.unvouched, check: args.check };
     let outcome = pinner.plan(&document, &settings);
     if !args.check {
-        outcome.apply(&document, &mut settings)?;
+        outcome.apply(&mut settings)?;
     }
     report(&outcome, args.check, output)
 }
 
 fn report(outcome: &Outcome<'_>, check: bool, output: Output) -> Result<()> {
+    let (changes, problems) = (outcome.changes(), outcome.problems());
+    let Remarks { warnings, suggestions, obstacles } = outcome.remarks();
     if output.json {
-        print_json(&Value::of(
-            &json!({"event": "pins", "changes": outcome.changes, "warnings": outcome.warnings}),
-        ));
+        let warnings = [&warnings[..], &obstacles].concat();
+        print_json(&Value::of(&json!({
+            "event": "pins", "changes": changes, "warnings": warnings, "left": obstacles, "suggestions": suggestions
+        })));
     } else {
-        outcome.changes.iter().for_each(|change| println!("{}", visible(change)));
-        outcome.warnings.iter().for_each(|warning| output.warn(warning));
-    }
-    if let Some(worst) = outcome.problems.iter().max_by_key(|problem| problem.kind.status()) {
-        let what = format!("{} without an acceptable pin", count(outcome.problems.len(), "image"));
-        return Err(Failure {
-            what,
-            causes: outcome.problems.iter().map(Failure::line).collect(),
-            ..worst.clone()
-        });
-    }
-    match outcome.changes.len() {
-        0 => output.note("The pins are current"),
-        stale if check => {
-            return Err(Failure::new(Kind::Differs, count(stale, "stale pin")).suggest("pin"));
+        match outcome.is_translation {
+            true => print!("{}", visible(outcome.diff())),
+            false => changes.iter().for_each(|change| println!("{}", visible(change))),
         }
-        changes => output
-            .note(&format!("Made {}. Commit the file together with {SETTINGS}", count(changes, "change"))),
+        warnings.iter().for_each(|warning| output.warn(warning));
+        suggestions.iter().for_each(|suggestion| output.note(&format!("Hint: {suggestion}")));
+        if changes.is_empty() && problems.is_empty() {
+            output.note("The pins are current");
+        } else if !check && problems.is_empty() {
+            output.note(&format!(
+                "Made {}. Commit the file together with {SETTINGS}",
+                count(changes.len(), "change")
+            ));
+        }
+        if !obstacles.is_empty() {
+            output.warn(&format!(
+                "{} left for you:\n  {}",
+                count(obstacles.len(), "problem"),
+                obstacles.join("\n  ")
+            ));
+        }
+    }
+    if let Some(worst) = problems.iter().max_by_key(|problem| problem.kind.status()) {
+        let what = format!("{} without an acceptable pin", count(problems.len(), "image"));
+        return Err(Failure { what, causes: problems.iter().map(Failure::line).collect(), ..worst.clone() });
+    }
+    if check && !changes.is_empty() {
+        return Err(Failure::new(Kind::Differs, count(changes.len(), "stale pin")).suggest("pin"));
     }
     Ok(())
 }

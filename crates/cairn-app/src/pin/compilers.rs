@@ -1,0 +1,64 @@
+//! Which lines need a C compiler, and which images must therefore be pallets to build in.
+
+use super::document::{Document, Use};
+use super::line::{Line, words};
+use super::original::{Family, Original};
+use super::project::{Project, SOURCE_ONLY};
+use super::{is_in, package_manager, package_names};
+
+/// Extensions that `docker-php-ext-install` accepts without compiling them.
+const BUILT_INTO_PHP: &str = "bcmath calendar ctype curl dom exif fileinfo ftp gd iconv intl mbstring mysqli opcache \
+    pcntl pdo pdo_mysql pdo_pgsql pdo_sqlite pgsql simplexml soap sockets sodium xml zip";
+
+/// Whether an image should become a `-dev` pallet. The one that is shipped only does if something is compiled in it.
+pub fn needs_dev_pallet(
+    document: &Document,
+    project: &Project,
+    image: &Use<'_>,
+    original: &Original,
+) -> bool {
+    let Some(stage) = image.base_of else { return false };
+    let compiles = |line: &Line| installs_compiler(line) || uses_compiler(line, original, project);
+    if original.family != Family::Stagex && document.is_shipped(stage) {
+        document.lines_up_to(document.target).any(compiles)
+    } else if original.software == "base" {
+        document.lines_from(stage).any(compiles)
+    } else {
+        document.lines_from(stage).any(Line::is_run)
+    }
+}
+
+pub fn installs_compiler(line: &Line) -> bool {
+    let names = line.commands.iter().flat_map(package_manager::installed);
+    let mut packages =
+        names.filter_map(|name| package_names::find(name, || "")).flat_map(|found| found.packages);
+    packages.any(|package| package.base() == "gcc")
+}
+
+/// Whether a line uses the compiler that the old image came with.
+pub fn uses_compiler(line: &Line, original: &Original, project: &Project) -> bool {
+    let needs_source =
+        |extension: &str| !extension.starts_with(['-', '$']) && !is_in(BUILT_INTO_PHP, extension);
+    let compiles_directly = line.commands.iter().any(|command| match command.program() {
+        "docker-php-ext-install" => command.arguments().any(needs_source),
+        program => is_in("cc c++ gcc g++ configure node-gyp phpize", program),
+    });
+    let compiles_dependencies = || {
+        let names_source = || words(&line.text).any(|word| word == "--no-binary" || is_in(SOURCE_ONLY, word));
+        line.runs("bundle gem", "install")
+            || line.commands.iter().any(|command| command.program() == "make")
+            || installs_python_packages(line) && (names_source() || project.has_python_package(SOURCE_ONLY))
+            || installs_node_packages(line) && project.has_node_addon()
+    };
+    compiles_directly || original.has_build_tools() && compiles_dependencies()
+}
+
+pub fn installs_python_packages(line: &Line) -> bool {
+    line.runs("pip pip3 pipenv pdm poetry uv", "install sync wheel")
+}
+
+pub fn installs_node_packages(line: &Line) -> bool {
+    let mut yarn = line.commands.iter().filter(|command| command.program() == "yarn");
+    line.runs("npm pnpm yarn", "ci i install")
+        || yarn.any(|yarn| yarn.arguments().all(|word| word.starts_with('-')))
+}

@@ -1,0 +1,150 @@
+//! Install commands become pinned COPY lines, and the package manager's other commands disappear.
+
+use cairn_core::tree::Name;
+
+use super::Stage;
+use crate::pin::line::Line;
+use crate::pin::package_manager::{self, Request};
+use crate::pin::package_names::Match;
+use crate::pin::shell::{Command, Token};
+use crate::pin::{PACKAGE_NAMES, is_in};
+
+/// Packages whose replacement lacks something in particular.
+const DIFFERENCES: [(&str, &str); 3] = [
+    ("libpq-dev postgresql-dev", "that includes the server; core/libpq is enough unless you need pg_config"),
+    ("gcompat libc6 libc6-compat", "programs that were linked with glibc will not run"),
+    ("locales locales-all", "musl always uses UTF-8, and sorts text by bytes"),
+];
+
+/// What to do about packages that have no replacement, where there is something better than the general advice.
+const REMEDIES: [(&str, &str); 5] = [
+    ("dumb-init", "install and run tini instead"),
+    ("sudo", "use USER in the Dockerfile, or install su-exec"),
+    ("openrc systemd", "remove it, and start the service's program directly"),
+    ("supervisor pipx py3-setuptools py3-wheel python3-setuptools python3-wheel", "install it with pip"),
+    (
+        "libmariadb3 libmariadb-dev libmysqlclient-dev default-libmysqlclient-dev mariadb-connector-c-dev mariadb-dev",
+        "build MariaDB Connector/C from source, or use a driver that needs no C library",
+    ),
+];
+
+impl Stage<'_, '_> {
+    pub(super) fn translate_installs(&mut self, line: &Line) {
+        let mut unwanted = Vec::new();
+        for command in &line.commands {
+            unwanted.push(match Request::of(command) {
+                Some(Request::Install(words)) => self.install(line, command, &words),
+                Some(Request::Remove(words)) => {
+                    self.warn_of_removal(line, &words);
+                    true
+                }
+                Some(Request::Housekeeping) => true,
+                None => self.is_on("pallet/rust-dev") && adds_installed_rust_component(command),
+            });
+        }
+        // A harmless `rm` in a file that has moved earlier stays, so that its image does not change.
+        if self.original().is_some()
+            || line.commands.iter().any(|one| is_in("apk apt apt-get rustup", one.program()))
+        {
+            line.remove_commands(&unwanted, &mut self.outcome.edits);
+        }
+    }
+
+    /// Returns whether the command can go. If not, it keeps only the packages that have no replacement.
+    fn install(&mut self, line: &Line, command: &Command, words: &[&Token]) -> bool {
+        if command.is_conditional {
+            let remedy = "move it into a RUN line of its own, or remove it, and run cairn pin again";
+            self.leave(command.range.start, &format!("a conditional {}", command.program()), remedy);
+            return false;
+        }
+        let mut replaced = Vec::new();
+        for word in words {
+            let offset = word.range.start.max(command.range.start);
+            if package_manager::names(word).filter(|name| !self.replace_package(line, offset, name)).count()
+                > 0
+            {
+                continue;
+            }
+            replaced.push(&word.range);
+            if word.value.contains(['=', '<', '~']) {
+                self.warn(offset, format!("{} becomes the publisher's current version", word.value));
+            } else if word.raw.contains('$') {
+                self.warn(offset, format!("changing {} no longer changes what is installed", word.raw));
+            }
+        }
+        if replaced.len() == words.len() {
+            return true;
+        }
+        for pair in command.words.windows(2).filter(|pair| replaced.contains(&&pair[1].range)) {
+            self.outcome.edits.replace(pair[0].range.end..pair[1].range.end, "");
+        }
+        false
+    }
+
+    fn replace_package(&mut self, line: &Line, offset: usize, name: &str) -> bool {
+        let found = self.pinner.replacement(name);
+        let copies = found.as_ref().and_then(|found| self.copy_lines(offset, self.missing(&found.packages)));
+        let (Some(found), Some(copies)) = (found, copies) else {
+            self.leave(offset, &format!("the package {name}"), remedy(name));
+            return false;
+        };
+        self.insert_before(line, &copies);
+        let ours = found.packages.iter().map(|package| package.as_str()).collect::<Vec<_>>().join(", ");
+        let caveat = match found.quality {
+            Match::Equivalent => return true,
+            Match::Similar => {
+                lookup(&DIFFERENCES, name).unwrap_or("options, paths and versions may differ").to_owned()
+            }
+            Match::Unsigned => format!("check this, because the publisher's {PACKAGE_NAMES} is not signed"),
+        };
+        self.warn(offset, format!("{name} becomes {ours}: {caveat}"));
+        true
+    }
+
+    /// The file asks for these packages by name, so the pallet is checked before one of them is left out.
+    fn missing(&self, packages: &[Name]) -> Vec<Name> {
+        let is_absent_after_all = |package: &Name| {
+            !self.state.packages.contains(package)
+                && self.pinner.catalogues.first().is_some_and(|catalogue| catalogue.has(package))
+                && self.base().is_some_and(|base| base.lacks(self.pinner.from, package))
+        };
+        packages
+            .iter()
+            .filter(|package| !self.has(package.as_str()) || is_absent_after_all(package))
+            .cloned()
+            .collect()
+    }
+
+    fn warn_of_removal(&mut self, line: &Line, words: &[&Token]) {
+        let commands = self.document.lines_up_to(self.index).flat_map(|line| &line.commands);
+        let mut installed =
+            commands.filter(|one| one.runs("apk apt apt-get", "add install")).flat_map(Command::arguments);
+        let was_installed = installed.any(|name| words.iter().any(|word| name.ends_with(&word.value)));
+        if was_installed && self.document.is_shipped(self.index) {
+            let names = words.iter().map(|word| word.value.as_str()).collect::<Vec<_>>().join(" ");
+            let text =
+                format!("packages are no longer removed ({names}): to ship less, build in an earlier stage");
+            self.warn(line.range.start, text);
+        }
+    }
+}
+
+fn adds_installed_rust_component(command: &Command) -> bool {
+    let words = "target component add clippy rustfmt wasm32-unknown-unknown wasm32-wasip1";
+    command.runs("rustup", "add")
+        && command.arguments().all(|word| {
+            is_in(words, word) || is_in("x86_64-unknown-linux-musl aarch64-unknown-linux-musl", word)
+        })
+}
+
+fn lookup(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
+    table.iter().find(|(names, _)| is_in(names, name)).map(|(_, text)| *text)
+}
+
+fn remedy(name: &str) -> &'static str {
+    if name.contains(['$', '`']) {
+        return "write the names out, and run cairn pin again";
+    }
+    lookup(&REMEDIES, name)
+        .unwrap_or("the publisher offers no equivalent; remove it, or build it from source")
+}

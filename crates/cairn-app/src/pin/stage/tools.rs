@@ -1,0 +1,195 @@
+//! Programs that the old image came with are added where a line needs them.
+
+use cairn_core::containerfile::Kind;
+use cairn_core::reference::split_tag;
+use cairn_core::tree::Name;
+
+use super::Stage;
+use crate::pin::compilers::{installs_node_packages, installs_python_packages, uses_compiler};
+use crate::pin::line::{Line, range, words};
+use crate::pin::original::{Family, Original};
+use crate::pin::{is_in, pallets, versions};
+
+const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
+
+/// Programs that images based on Debian may have, and their packages.
+const PROGRAMS: [(&str, &str); 9] = [
+    ("bash", "core/bash"),
+    ("curl", "core/curl"),
+    ("file", "user/file"),
+    ("git", "user/git"),
+    ("gpg", "user/gnupg"),
+    ("make", "core/make"),
+    ("perl", "core/perl"),
+    ("ssh ssh-keygen ssh-keyscan scp", "user/openssh"),
+    ("xz", "core/xz"),
+];
+
+/// Programs, the options of theirs that busybox lacks, and the package with GNU's version.
+const GNU_OPTIONS: [(&str, &str, &str); 5] = [
+    (
+        "chgrp chmod chown cp ln rm sha256sum sha512sum",
+        "--check --force --preserve --recursive --reference --symbolic -sr",
+        "core/coreutils",
+    ),
+    ("find", "-execdir -printf -regextype -xtype", "core/findutils"),
+    ("grep", "-P -Po -oP --include --exclude", "core/grep"),
+    ("sed", "-z --follow-symlinks", "core/sed"),
+    ("tar", "--mtime --owner --sort --transform --wildcards", "core/tar"),
+];
+
+impl Stage<'_, '_> {
+    /// Adds the program that the old image is named after.
+    pub(super) fn add_bundled_tools(&mut self) {
+        let Some(original) = self.original().filter(|_| self.is_first_on_image()) else { return };
+        let offset = range(self.document.recipe.stages[self.index].span).start;
+        match original.name.as_str() {
+            "maven" => self.require(offset, "user/maven"),
+            "cc" => self.require(offset, "core/gcc-runtime"),
+            "uv" => self.setup.push(install_uv(&original.tag, &["uv", "uvx"], "/usr/local/bin/")),
+            "cargo-chef" => {
+                let version = versions::leading(&original.tag).map(|version| format!("@{version}"));
+                self.setup
+                    .push(format!("RUN cargo install --locked cargo-chef{}", version.unwrap_or_default()));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn add_tools_for(&mut self, line: &Line) {
+        self.replace_copy_of_uv(line);
+        let Some(original) = self.original() else { return };
+        let scripts = self.scripts(line);
+        let mut programs = line.programs();
+        // The interpreter of each script, and the first word of each of its lines.
+        for text in scripts.iter().flat_map(|script| script.lines()) {
+            programs.extend(words(text).take(if text.starts_with("#!") { 3 } else { 1 }));
+        }
+        let runs =
+            |names: &str| programs.iter().any(|path| is_in(names, path.rsplit('/').next().unwrap_or(path)));
+        self.add_build_tools(line, original);
+        if original.family == Family::Debian {
+            let named = PROGRAMS.iter().filter(|(names, _)| runs(names)).map(|(_, package)| *package);
+            let gnu = GNU_OPTIONS.iter().filter(|(names, options, _)| uses_option(line, names, options));
+            let shell = (line.is_run() && line.text.contains("/bin/bash")).then_some("core/bash");
+            for package in named.chain(gnu.map(|(.., package)| *package)).chain(shell) {
+                // pallet/nginx has curl's program, though not the whole package.
+                if original.software != "nginx" || package != "core/curl" {
+                    self.require(line.range.start, package);
+                }
+            }
+        }
+        // busybox's wget runs openssl for HTTPS.
+        let needs_openssl = runs("openssl") || runs("wget") && !line.text.contains("http://");
+        if needs_openssl && !is_in("nginx node python", &original.software) {
+            self.require(line.range.start, "core/openssl");
+        }
+        if runs("corepack") {
+            self.install_with_npm(line, "corepack", "corepack@0.34.0");
+        } else if runs("yarn") && !self.state.done.contains("corepack") {
+            self.install_with_npm(line, "yarn", "yarn@1.22.22");
+        }
+    }
+
+    /// The shell scripts that a line runs. One that is not among the project's files is assumed to be for bash.
+    fn scripts(&self, line: &Line) -> Vec<String> {
+        let paths = line.programs().into_iter().filter(|path| path.contains('/') || path.ends_with(".sh"));
+        let read = |path: &str| {
+            self.project.script(path).or(path.ends_with(".sh").then(|| "#!/bin/bash".to_owned()))
+        };
+        let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
+        paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
+    }
+
+    fn add_build_tools(&mut self, line: &Line, original: &Original) {
+        let offset = line.range.start;
+        if uses_compiler(line, original, self.project) {
+            self.require(offset, COMPILER);
+            if original.software == "node" {
+                self.require(offset, "core/python");
+            }
+        }
+        if !original.has_build_tools() || !(installs_python_packages(line) || installs_node_packages(line)) {
+            return;
+        }
+        if line.text.contains("git+") || self.project.has_git_dependency() {
+            self.require(offset, "user/git");
+        }
+        let needs =
+            |name| words(&line.text).any(|word| word == name) || self.project.has_python_package(name);
+        if installs_python_packages(line) && needs("psycopg2") {
+            self.require(offset, "user/postgresql");
+        }
+        if !self.has("core/gcc") && self.state.done.insert("gcc") {
+            let remedy = format!("if a dependency must be compiled, use pallet/{}-dev", original.software);
+            self.warn(offset, format!("this stage no longer has a C compiler: {remedy}"));
+        }
+    }
+
+    /// Copies packages at the top of the stage, unless it has them.
+    pub(super) fn require(&mut self, offset: usize, packages: &str) {
+        let names: Vec<Name> =
+            packages.split(' ').filter(|name| !self.has(name)).filter_map(|name| name.parse().ok()).collect();
+        match self.copy_lines(offset, names) {
+            Some(lines) => self.setup.extend(lines),
+            None => {
+                self.leave(offset, "this line", &format!("it needs {packages}; ask the publisher for that"))
+            }
+        }
+    }
+
+    fn install_with_npm(&mut self, line: &Line, tool: &'static str, release: &str) {
+        let earlier =
+            self.document.lines_up_to(self.index).filter(|other| other.range.start <= line.range.start);
+        let installs =
+            earlier.flat_map(|line| &line.commands).filter(|command| command.runs("npm", "-g --global"));
+        let is_installed =
+            installs.flat_map(|npm| npm.arguments()).any(|name| name.split('@').next() == Some(tool));
+        if !self.has("core/node") || !self.state.done.insert(tool) || is_installed {
+            return;
+        }
+        let install = format!(
+            "RUN npm install --global --prefix /usr/local {release} && rm -rf /root/.npm /tmp/node-compile-cache"
+        );
+        match self.base().map(|base| pallets::software(&base.package)) {
+            Some("node") => self.setup.push(install),
+            _ => self.insert_before(line, &[install]),
+        }
+    }
+
+    /// Replaces `COPY --from=…/uv /uv DIRECTORY`. A copy that has a digest works as it is, because uv is static.
+    fn replace_copy_of_uv(&mut self, line: &Line) {
+        let Kind::Copy(copy) = &line.kind else { return };
+        let Some((image, tag)) = copy.from.as_ref().map(|word| split_tag(&word.text)) else { return };
+        let programs: Vec<_> =
+            copy.transfer.sources.iter().map(|path| path.text.trim_start_matches('/')).collect();
+        let is_uv = image.ends_with("astral-sh/uv") && programs.iter().all(|name| is_in("uv uvx", name));
+        if is_uv && !line.text.contains(['@', '$']) && self.has("core/python") {
+            self.insert_before(
+                line,
+                &[install_uv(tag.unwrap_or_default(), &programs, &copy.transfer.dest.text)],
+            );
+            self.outcome.edits.remove_lines(&line.range);
+        }
+    }
+}
+
+fn uses_option(line: &Line, programs: &str, options: &str) -> bool {
+    let commands = line.commands.iter().filter(|command| is_in(programs, command.program()));
+    commands.flat_map(|command| command.arguments()).flat_map(words).any(|word| is_in(options, word))
+}
+
+/// The line that takes uv's programs from its Python package, in the version of the image with this tag.
+fn install_uv(tag: &str, programs: &[&str], destination: &str) -> String {
+    let requirement = match versions::leading(tag) {
+        Some(version) if versions::numbers(version).len() < 3 => format!("'uv=={version}.*'"),
+        Some(version) => format!("uv=={version}"),
+        None => "uv".to_owned(),
+    };
+    let files = programs.iter().map(|name| format!("/tmp/uv/bin/{name}")).collect::<Vec<_>>().join(" ");
+    let install = match destination.ends_with('/') || programs.len() > 1 {
+        true => format!("install -Dt {destination} {files}"),
+        false => format!("install -D {files} {destination}"),
+    };
+    format!("RUN pip install --no-cache-dir --target /tmp/uv {requirement} && {install} && rm -r /tmp/uv")
+}

@@ -1,0 +1,97 @@
+//! What breaks when an image's language or server moves to another version.
+
+use std::cmp::Ordering;
+
+use cairn_core::tree::Name;
+
+use super::original::{Family, Original};
+use super::outcome::Remark;
+use super::{is_in, pallets};
+
+/// The dotted number that a text begins with.
+pub fn leading(text: &str) -> Option<&str> {
+    let number = text.split(|c: char| !c.is_ascii_digit() && c != '.').next()?.trim_end_matches('.');
+    number.starts_with(|c: char| c.is_ascii_digit()).then_some(number)
+}
+
+pub fn numbers(version: &str) -> Vec<u64> {
+    leading(version).unwrap_or_default().split('.').map_while(|part| part.parse().ok()).collect()
+}
+
+/// Compares as many parts as both have, so 3.13.2 equals 3.13.
+pub fn compare(a: &str, b: &str) -> Ordering {
+    let mut parts = numbers(a).into_iter().zip(numbers(b)).map(|(a, b)| a.cmp(&b));
+    parts.find(|order| order.is_ne()).unwrap_or(Ordering::Equal)
+}
+
+/// The part of a version within which releases are compatible.
+pub fn series(software: &str, version: &str) -> String {
+    let parts = if is_in("erlang gcc java jre node postgresql", software) { 1 } else { 2 };
+    version.split('.').take(parts).collect::<Vec<_>>().join(".")
+}
+
+/// What the user must know about the version of an image that has just moved.
+pub fn of_move(package: &Name, original: &Original, version: &str) -> Option<Remark> {
+    let software = original.software.as_str();
+    let Some(wanted) = &original.version else {
+        let is_versioned = original.family != Family::Stagex && !is_in("base static", software);
+        return is_versioned.then(|| {
+            let risk = consequence(software, Ordering::Less);
+            Remark::Warning(format!("{package} has version {version}; if the old image was newer, {risk}"))
+        });
+    };
+    of_change(package, wanted, version)
+}
+
+/// The same for a publisher's new image. An update within a pallet's series needs no remark.
+pub fn of_update(package: &Name, old: &str, new: &str) -> Option<Remark> {
+    let is_new_series = compare(new, &series(pallets::software(package), old)).is_ne();
+    of_change(package, old, new)
+        .filter(|_| compare(new, old).is_lt() || is_new_series && package.group() == "pallet")
+}
+
+fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> {
+    let software = pallets::software(package);
+    let change = format!("{package} has version {version}, not {wanted}");
+    match compare(version, &series(software, wanted)) {
+        Ordering::Equal => match compare(version, wanted) {
+            Ordering::Less => Some(Remark::Warning(format!("{change}: it lacks the later fixes"))),
+            Ordering::Equal => None,
+            Ordering::Greater => Some(Remark::Warning(change)),
+        },
+        // These languages and most libraries keep old code working.
+        Ordering::Greater if package.group() != "pallet" || is_in("go rust", software) => {
+            Some(Remark::Warning(change))
+        }
+        order => {
+            let text = format!("{change}: {}", consequence(software, order));
+            let affects_data =
+                is_in("mariadb postgresql", software) || order.is_lt() && is_in("redis valkey", software);
+            Some(if affects_data { Remark::Obstacle(text) } else { Remark::Warning(text) })
+        }
+    }
+}
+
+fn consequence(software: &str, ours: Ordering) -> &'static str {
+    match (software, ours.is_lt()) {
+        ("postgresql", _) => {
+            "it cannot open your existing data. Run pg_dumpall on the old image, and restore that"
+        }
+        ("mariadb", true) => {
+            "it cannot open your existing data. Run mariadb-dump on the old image, and restore that"
+        }
+        ("mariadb", false) => {
+            "upgrading the data cannot be undone. Back it up, then set MARIADB_AUTO_UPGRADE=1"
+        }
+        ("redis" | "valkey", true) => {
+            "it cannot read your existing RDB and AOF files. Start with an empty volume"
+        }
+        ("caddy" | "haproxy" | "httpd" | "nginx", true) => {
+            "a newer directive will stop the server from starting"
+        }
+        ("java" | "jre", true) => "classes that were compiled for the newer version will not load",
+        (_, true) => "code and dependencies that need the newer version will fail",
+        ("python" | "node" | "ruby" | "php", false) => "old dependencies may need an update",
+        (_, false) => "deprecated features may have been removed",
+    }
+}
