@@ -155,6 +155,8 @@ func looksScalar(written syntax.Type) bool {
 	switch written := written.(type) {
 	case *syntax.RefType:
 		return looksScalar(written.Elem)
+	case *syntax.PtrType:
+		return looksScalar(written.Elem)
 	case *syntax.TupleType:
 		return len(written.Elems) == 0
 	case *syntax.PathType:

@@ -78,6 +78,7 @@ func TestBuiltinMacrosAndConditionsWriteWhatRustcDoes(t *testing.T) {
 		{"#[derive(Clone, Copy)] struct S(u8);", "{ *self }"},
 		{"#[derive(Clone, Copy)] struct S<T>(T);", "S($crate::clone::Clone::clone(&self.0))"},
 		{"#[derive(PartialEq)] struct S(A, u8);", "(self.1 == other.1) && (self.0 == other.0)"},
+		{"#[derive(PartialEq)] struct S(A, *const u8);", "(self.1 == other.1) && (self.0 == other.0)"},
 		{"#[derive(Default)] struct S { a: A = 1, b: B }", "S { b: $crate::default::Default::default(), .. }"},
 		{"#[derive(Debug)] struct S { r#in: A }", `debug_struct_field1_finish(f, "S", "in", &(&self.r#in))`},
 		{"#[derive(CoercePointee)] struct S<T>(*mut T);", "CoerceUnsized::<S::<__S>> for S::<T>"},
