@@ -70,7 +70,7 @@ func report(findings tally.Tally, theirs unit, ours string) {
 // parse reads rustc's text, without the two items by which it shows the standard library and its prelude.
 func parse(file *syntax.File, crate *defs.Crate) []*syntax.Item {
 	// rustc prints the output of newer macros as it is, such as `dyn ::core::fmt::Debug`.
-	p := syntax.NewParser(repair(syntax.Lex(file, max(crate.Edition, 2021))), syntax.Span{}, nil)
+	p := syntax.NewParser(repair(syntax.Lex(file, max(crate.Edition, 2021)), false), syntax.Span{}, nil)
 	p.InnerAttrs()
 	items := p.Items()
 	if len(items) >= 2 && items[1].Attrs.Has("prelude_import") && !crate.Root.Attrs.Has("no_core") {
@@ -79,8 +79,9 @@ func parse(file *syntax.File, crate *defs.Crate) []*syntax.Item {
 	return items
 }
 
-// repair removes the pattern of each pattern type, which rustc prints in a form that is not Rust.
-func repair(tokens []syntax.Token) []syntax.Token {
+// repair removes what rustc prints in a form that is not Rust: the pattern of a pattern type, and each
+// `field: const VALUE` in a derived `fn default`, for which rc writes `..`.
+func repair(tokens []syntax.Token, inDefault bool) []syntax.Token {
 	out := tokens[:0]
 	for c := syntax.NewCursor(tokens); !c.AtEnd(); {
 		switch token := *c.Next(); {
@@ -90,10 +91,17 @@ func repair(tokens []syntax.Token) []syntax.Token {
 			for !c.AtEnd() && !c.Token.Is(",") && !c.Token.Is(">") {
 				c.Next()
 			}
+		case inDefault && c.Token.Is(":") && c.Peek(1).Is("const") && c.Peek(2).Kind != syntax.Braces:
+			for !c.AtEnd() && !c.Eat(",") {
+				c.Next()
+			}
 		default:
+			if token.Is("fn") {
+				inDefault = c.Token.Is("default")
+			}
 			out = append(out, token)
 			if token.Group != nil {
-				token.Group.Tokens = repair(token.Group.Tokens)
+				token.Group.Tokens = repair(token.Group.Tokens, inDefault)
 			}
 		}
 	}
@@ -124,7 +132,7 @@ func appendUnits(out []unit, parent string, item *syntax.Item) []unit {
 		members, kind.Items = kind.Items, nil
 		name = "<" + strings.TrimSuffix(printer.Print(&syntax.Item{Kind: kind}), " { }") + ">"
 	}
-	out = append(out, unit{parent + "::" + name, printer.Print(item)})
+	out = append(out, unit{parent + "::" + name, renumber(printer.Print(item))})
 	for _, member := range members {
 		out = appendUnits(out, parent+"::"+name, member)
 	}

@@ -24,3 +24,25 @@ func TestOnlyRealDifferencesAreReported(t *testing.T) {
 		}
 	}
 }
+
+func TestWhatRustcPrintsDifferentlyHidesNoOtherDifference(t *testing.T) {
+	const variables = "fn f() { let __v_1 = 1; let __v_2 = 2; __v_1 }"
+	const derived = "#[automatically_derived] fn default() { S { b: 2, .. } }"
+	for _, c := range []struct {
+		ours, theirs string
+		equal        int
+	}{
+		{variables, "fn f() { let __v_8 = 1; let __v_9 = 2; __v_8 }", 1},
+		{variables, "fn f() { let __v_8 = 1; let __v_9 = 2; __v_9 }", 0},
+		{`const A: &str = "a b";`, `const A: &str = "a\n  b";`, 1},
+		{`const A: &str = "ab";`, `const A: &str = "a\nb";`, 0},
+		{"struct S { a: u8 = 1 }", "struct S { a: u8 }", 1},
+		{derived, "#[automatically_derived] fn default() { S { a: const A::B, b: 2 } }", 1},
+		{derived, "#[automatically_derived] fn default() { S { a: A::B, b: 2 } }", 0},
+	} {
+		r, crate := names.FromSource(c.ours)
+		if equal, _ := Compare(r, crate, syntax.AddFile("rustc", c.theirs), tally.Tally{}); equal != c.equal {
+			t.Errorf("%s beside %s: %d items are equal, want %d", c.ours, c.theirs, equal, c.equal)
+		}
+	}
+}

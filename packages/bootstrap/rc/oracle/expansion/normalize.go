@@ -3,6 +3,9 @@
 package expansion
 
 import (
+	"cmp"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -63,6 +66,13 @@ func (n *normalizer) node(node syntax.Node) syntax.Node {
 		if strings.HasPrefix(node.Text, "assertion failed: ") {
 			node.Text = layout.Replace(node.Text)
 		}
+		if node.Kind == syntax.StrLit {
+			node.Text = lineBreak.ReplaceAllString(node.Text, " ") // rustc wraps the text of a long `stringify!`.
+		}
+	case *syntax.Field:
+		node.Default = nil // rustc does not print it.
+	case *syntax.StructExpr:
+		node.Rest = node.Rest && !n.derived // See repair.
 	case *syntax.Block:
 		node.Stmts = slices.DeleteFunc(node.Stmts, isMacro)
 	case *syntax.Item:
@@ -88,7 +98,22 @@ func isMacro(node syntax.Node) bool {
 	return ok
 }
 
-var layout = strings.NewReplacer(" ", "", "\n", "", ",", "", "(", "", ")", "")
+var (
+	layout           = strings.NewReplacer(" ", "", "\n", "", ",", "", "(", "", ")", "")
+	lineBreak        = regexp.MustCompile(`\n *`)
+	numberedVariable = regexp.MustCompile(`let (__[a-z]+_\d+) `)
+	numberedName     = regexp.MustCompile(`__[a-z]+_\d+\b`)
+)
+
+// renumber names variables such as `__code_7` by their order in an item. A procedural macro takes the numbers from a
+// counter, which starts again with each crate in rustc, but not in rc's server.
+func renumber(text string) string {
+	renamed := map[string]string{}
+	for i, match := range numberedVariable.FindAllStringSubmatch(text, -1) {
+		renamed[match[1]] = fmt.Sprint("#", i)
+	}
+	return numberedName.ReplaceAllStringFunc(text, func(name string) string { return cmp.Or(renamed[name], name) })
+}
 
 // path spells `$crate` as rustc prints it.
 func (n *normalizer) path(path *syntax.Path) {
