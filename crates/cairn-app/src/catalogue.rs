@@ -64,7 +64,8 @@ impl Catalogue {
         root: Option<Digest>,
         hint: Option<Digest>,
     ) -> Result<Catalogue> {
-        if let Some(gate) = from.gate(address, root)? {
+        if let Some(mut gate) = from.gate(address, root)? {
+            verdicts::follow_pins(from, &mut gate);
             let catalogue = Catalogue::of(address, gate.into_platform(from.platform));
             let listing = from.places(address).iter().find_map(|place| listing(from, place).ok());
             return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue }

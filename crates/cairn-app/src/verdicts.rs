@@ -56,7 +56,7 @@ fn follow(from: &Publishers<'_>, gate: &mut Gate, depth: usize) {
     for (entry, ReleasedPin { name, digest, package, publisher }) in gate.released_pins() {
         let base = bases.entry(publisher).or_insert_with_key(|(address, root)| {
             let warn = |why: &Failure| {
-                from.report.warn(&format!("the pins of {} are not checked: {}", entry.name, why.line()))
+                from.report.warn(&format!("the pins of {} are not checked: {}", entry.name, why.line()));
             };
             let mut base = gate_of_base(from, address, *root).inspect_err(warn).ok()??;
             if depth > 1 {
