@@ -176,7 +176,9 @@ fn small_layout(store: &Store, media_type: &str, document: &[u8], blobs: &[&[u8]
 }
 
 fn is_denied(said: &str) -> bool {
-    ["unauthorized", "denied", "authentication"].iter().any(|word| said.contains(word))
+    ["unauthorized", "denied", "authentication", "forbidden", "statuscode: 403"]
+        .iter()
+        .any(|word| said.to_lowercase().contains(word))
 }
 
 fn is_absent(said: &str) -> bool {

@@ -72,7 +72,15 @@ impl Proposal {
     }
 
     pub fn person(&self, id: &str) -> Result<&Person> {
-        self.people.get(id).ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")))
+        self.people.get(id).ok_or_else(|| {
+            let failure = Failure::usage(format!("nobody in trust/keys is called {id}"));
+            if !self.accepted.iter().flat_map(|root| &root.people).any(|(root, _)| root == id) {
+                return failure;
+            }
+            failure
+                .cause(format!("{id} is a root, so somebody has removed keys that clients need"))
+                .hint("git log -- trust    # then revert that commit")
+        })
     }
 
     /// Whether no policy has ever been in force here. Deleting `trust/root` does not make that true.

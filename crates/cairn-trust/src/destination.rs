@@ -40,15 +40,6 @@ pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
     }
 }
 
-/// Whether the publication lacks the tree's root, its snapshot, or any of its bad news.
-pub fn is_outdated(published: &Evidence, gate: &Gate) -> bool {
-    let Ok(judge) = gate.judge() else { return false };
-    let Ok(theirs) = Trust::load(published, Some(judge.trust.known), 0) else { return true };
-    let number = |history: &History| history.newest().map(|(snapshot, _)| snapshot.number);
-    History::read(&theirs).ok().as_ref().and_then(number) < judge.history().ok().and_then(number)
-        || lacks_bad_news(published, judge)
-}
-
 /// Whether the publication lacks a dispute or a withdrawal, or a statement that ends one.
 pub fn lacks_bad_news(published: &Evidence, judge: &Judge) -> bool {
     judge.bad_news().is_ok_and(|news| !published.lacking(news.files.clone()).files.is_empty())

@@ -36,7 +36,9 @@ impl State {
         if in_force.unwrap_or(newest) < self.snapshot {
             let what =
                 format!("this directory was published with snapshot {}, which the tree lacks", self.snapshot);
-            return Err(Failure::new(Kind::Untrusted, what).hint("git pull"));
+            return Err(Failure::new(Kind::Untrusted, what)
+                .hint("git pull")
+                .hint(format!("only if the team has never signed that snapshot: remove {FILE} there")));
         }
         self.snapshot = in_force.unwrap_or(self.snapshot);
         Ok(())

@@ -129,7 +129,8 @@ impl Proposal {
         }
         let majority = root.people.len() as i64 / 2 + 1;
         if root.threshold < majority {
-            lines.push(format!("Note: the roots' threshold is not a majority. For one: cairn policy propose --threshold {majority}"));
+            let remedy = format!("cairn policy propose --threshold {majority}");
+            lines.push(format!("Note: the roots' threshold is not a majority. For one: {remedy}"));
         }
         lines
     }

@@ -1,7 +1,22 @@
 """Withdrawals and disputes follow the image's digest, and end only when a quorum names them."""
 
 from vectors import vector
-from world import DAY, IMAGE, NOW, OTHER, PLATFORM, Tree, digest, dump, entry, objection, says, sign, snapshot, vote
+from world import (
+    DAY,
+    IMAGE,
+    NOW,
+    OTHER,
+    PLATFORM,
+    Tree,
+    digest,
+    dump,
+    entry,
+    objection,
+    says,
+    sign,
+    snapshot,
+    vote,
+)
 
 File = tuple[str, str, dict]
 WITHDRAWALS = "signatures/withdrawals"
