@@ -111,11 +111,11 @@ fn package_rules(
     for Version { tag, image, .. } in package.refused() {
         rules.extend([format!("{name}@{image}"), format!("{name}:{tag}")].map(|scope| (scope, Rule::Reject)));
     }
-    for version in checkable(export, name, package) {
+    for version in checkable(package) {
         let keys = with_retired_keys(export, name, version)?.or_else(|| quorum.cloned());
         rules.extend(keys.map(|keys| (format!("{name}@{}", version.image), Rule::Votes(keys))));
     }
-    if let Some(quorum) = quorum.filter(|_| checkable(export, name, package).next().is_some()) {
+    if let Some(quorum) = quorum.filter(|_| checkable(package).next().is_some()) {
         for index in &package.indexes {
             rules.insert(format!("{name}@{index}"), Rule::Votes(quorum.clone()));
         }
@@ -126,23 +126,18 @@ fn package_rules(
     Ok(rules)
 }
 
-/// The admitted images that have enough votes in the form that podman reads.
-fn checkable<'a>(
-    export: &Export<'_>,
-    name: &Name,
-    package: &'a Package,
-) -> impl Iterator<Item = &'a Version> {
-    let need = export.trust.policy.group(name.group()).reproducers as usize;
-    package.admitted().filter(move |version| version.verdict.votes.len() >= need)
+/// The admitted images that have a vote in the form that podman reads. Rules for the others would only repeat keys.
+fn checkable(package: &Package) -> impl Iterator<Item = &Version> {
+    package.admitted().filter(|version| !version.verdict.votes.is_empty())
 }
 
 fn warn_of_lookalikes(export: &Export<'_>, name: &Name, package: &Package) {
-    if export.request.digests_only || checkable(export, name, package).next().is_none() {
+    if export.request.digests_only || checkable(package).next().is_none() {
         return;
     }
     if let Some(refused) = package.tags().into_values().find_map(|tag| package.lookalikes(tag).next()) {
         export.output.warn(&format!(
-            "by tag, podman cannot tell {name}:{} from a {} image of the same version; \
+            "by tag, podman cannot tell {name}:{} from an image of the same version that is {}; \
              pull by digest, which --digests-only enforces",
             refused.tag,
             refused.status.name()
@@ -196,8 +191,9 @@ fn with_retired_keys(export: &Export<'_>, name: &Name, version: &Version) -> Res
     let mut voted: Vec<_> =
         version.verdict.vote_keys.iter().filter_map(|key| export.trust.people.owner(key)).collect();
     voted.sort_by_key(|(_, key)| key.revoked.is_some());
-    voted.truncate(export.trust.policy.group(name.group()).reproducers as usize);
-    if voted.iter().all(|(_, key)| key.revoked.is_none()) {
+    let need = export.trust.policy.group(name.group()).reproducers as usize;
+    voted.truncate(need);
+    if voted.len() < need || voted.iter().all(|(_, key)| key.revoked.is_none()) {
         return Ok(None);
     }
     let keys = |key| Ok(("keyData", BASE64_STANDARD.encode(export.certificates(std::iter::once(key))?)));
