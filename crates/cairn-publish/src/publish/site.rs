@@ -42,8 +42,8 @@ pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Resul
 
 /// Every fingerprint that leads to the root in force, from the oldest on.
 fn fingerprints(trust: &Trust) -> impl Iterator<Item = Digest> {
-    let earlier =
-        (1..trust.root.version).flat_map(|version| trust.evidence.read(&root_file(version), MAX_FILE));
+    let versions = trust.first_root().version..trust.root.version;
+    let earlier = versions.flat_map(|version| trust.evidence.read(&root_file(version), MAX_FILE));
     earlier.map(|bytes| Digest::of(&bytes)).chain([trust.known.digest])
 }
 
