@@ -24,7 +24,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify dist release bench clean tool builder remote
+.PHONY: all build reproduce sign verify dist release bench clean tool signing-tool builder remote
 .PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
@@ -71,11 +71,19 @@ endif
 reproduce: tool
 	$(CAIRN) reproduce $(if $(filter clean,$(MAKECMDGOALS)),--all) $(CAIRN_FLAGS)
 
-sign: tool
-	$(CAIRN) sign $(CAIRN_FLAGS)
+# Signatures are made and counted by an installed cairn, because every committer can change the one in this
+# checkout. They can change this file too, so signers type `cairn sign` themselves (docs/verifying.md).
+INSTALLED := $(if $(filter target/release/cairn,$(CAIRN)),$(shell command -v cairn),$(CAIRN))
+SIGNING_CAIRN = $(or $(INSTALLED),$(CAIRN))
 
-verify: tool
-	$(CAIRN) verify $(CAIRN_FLAGS)
+signing-tool: $(if $(INSTALLED),,tool)
+	@$(if $(INSTALLED),:,echo "Warning: cairn is not installed, so this checkout's code runs: docs/verifying.md" >&2)
+
+sign: signing-tool
+	$(SIGNING_CAIRN) sign $(CAIRN_FLAGS)
+
+verify: signing-tool
+	$(SIGNING_CAIRN) verify $(CAIRN_FLAGS)
 
 test check:
 	tests/run --fast $(TEST_FLAGS)
@@ -107,13 +115,13 @@ dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
 	$(CAIRN) completions bash | install -Dm644 /dev/stdin $(DIST)/share/bash-completion/completions/cairn
 	$(CAIRN) completions fish | install -Dm644 /dev/stdin $(DIST)/share/fish/vendor_completions.d/cairn.fish
 	$(CAIRN) completions zsh | install -Dm644 /dev/stdin $(DIST)/share/zsh/site-functions/_cairn
-	cp -r $(wildcard packages digests trust signatures snapshots catalogue.toml ported-*.txt *.tsv) $(DIST)/share/cairn
+	cp -r $(wildcard ci packages digests trust signatures snapshots catalogue.toml ported-*.txt *.tsv) $(DIST)/share/cairn
 	cp -r LICENSE README.md docs $(DIST)/share/doc/cairn
 	tar -C $(DIST) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 -czf $(DIST).tar.gz bin share
 	@echo "$(DIST).tar.gz: to install, tar -C /usr/local -xzf it"
 
-release: $(if $(filter target/release/cairn,$(CAIRN)),tool)
-	CAIRN=$(CAIRN) tools/release $(VERSION)
+release: signing-tool
+	CAIRN=$(SIGNING_CAIRN) tools/release $(VERSION)
 
 bench: tool
 	benches/run --write

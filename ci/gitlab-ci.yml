@@ -3,8 +3,16 @@
 default:
   image: debian:trixie
   before_script:
-    - apt-get update && apt-get install -y ca-certificates git
-    - ci/tools
+    - apt-get update && apt-get install -y ca-certificates curl git
+    # cairn and the scripts come from a release with a known hash, never from the commit that is being checked.
+    - rm -rf release tree && mkdir release && cd release
+    - curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+    - echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
+    - tar -xzf cairn.tar.gz
+    - ./share/cairn/ci/tools
+    - git clone --quiet "$CI_REPOSITORY_URL" ../tree
+    - cd ../tree
+    - git checkout --quiet "$CI_COMMIT_SHA"
     # CAIRN_PUSH_TOKEN: a project access token that may write to the repository.
     - export CAIRN_REMOTE="https://cairn:$CAIRN_PUSH_TOKEN@$CI_SERVER_HOST/$CI_PROJECT_PATH.git"
   cache:
@@ -15,7 +23,7 @@ default:
 variables:
   CAIRN_HOME: $CI_PROJECT_DIR/out/store # GitLab caches only below the project
   CAIRN_HOURS: "2.5" # GitLab's runners stop a job after three
-  GIT_DEPTH: 0 # user/cairn is built from an earlier commit
+  GIT_STRATEGY: none # the tree is cloned beside the store, so that a commit cannot put files into it
 
 reproduce:
   timeout: 6h
@@ -23,9 +31,9 @@ reproduce:
   rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
   script:
-    - ci/job
+    - $CI_PROJECT_DIR/release/share/cairn/ci/job
   after_script:
-    - target/release/cairn gc
+    - release/bin/cairn --tree tree gc
 
 update:
   timeout: 6h
@@ -33,6 +41,6 @@ update:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   script:
-    - ci/job update
+    - $CI_PROJECT_DIR/release/share/cairn/ci/job update
   after_script:
-    - target/release/cairn gc --keep-days 2
+    - release/bin/cairn --tree tree gc --keep-days 2

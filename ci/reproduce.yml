@@ -1,5 +1,6 @@
 # For GitHub (.github/workflows/) and Forgejo (.forgejo/workflows/): rebuilds what changed, under other
 # conditions, and signs as a machine. docs/ci.md explains the settings, ci/job does the work.
+# cairn and the scripts come from a release with a known hash, never from the commit that is being checked.
 name: reproduce
 on:
   push:
@@ -17,6 +18,9 @@ concurrency:
 
 env:
   CAIRN_HOME: ${{ vars.CAIRN_HOME || '/var/lib/cairn' }}
+  CAIRN_RELEASE: ${{ vars.CAIRN_RELEASE }}
+  CAIRN_RELEASE_SHA256: ${{ vars.CAIRN_RELEASE_SHA256 }}
+  CAIRN_ROOT: ${{ vars.CAIRN_ROOT }}
   DEBIAN_MIRROR: ${{ vars.DEBIAN_MIRROR }}
 
 jobs:
@@ -33,8 +37,13 @@ jobs:
           git config http.extraHeader "Authorization: Basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
           git fetch --quiet "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$GITHUB_SHA"
           git checkout --quiet FETCH_HEAD
-      - name: Get the tools
-        run: ci/tools
+      - name: Install cairn
+        run: |
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+          echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
+          tar -xzf cairn.tar.gz
+          ./share/cairn/ci/tools
       - name: Get what the last job finished
         if: vars.CAIRN_RUNNER == ''
         uses: actions/cache/restore@v4
@@ -47,10 +56,10 @@ jobs:
           CAIRN_PERSON: ${{ vars.CAIRN_PERSON }}
           CAIRN_SSH_KEY: ${{ secrets.CAIRN_SSH_KEY }}
           CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
-        run: ci/job
+        run: $RUNNER_TEMP/share/cairn/ci/job
       - name: Drop what no package needs
         if: vars.CAIRN_RUNNER == '' && !cancelled()
-        run: target/release/cairn gc
+        run: $RUNNER_TEMP/bin/cairn gc
       - name: Keep what is finished
         if: vars.CAIRN_RUNNER == '' && !cancelled()
         uses: actions/cache/save@v4
@@ -71,14 +80,19 @@ jobs:
         env:
           TOKEN: ${{ github.token }}
         run: |
-          command -v git >/dev/null || { apt-get update && apt-get install -y ca-certificates git; }
+          command -v git >/dev/null || { apt-get update && apt-get install -y ca-certificates curl git; }
           git config --global --add safe.directory "$PWD"
           git init --quiet --initial-branch=main .
           git config http.extraHeader "Authorization: Basic $(printf 'x-access-token:%s' "$TOKEN" | base64 -w0)"
           git fetch --quiet "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "$GITHUB_SHA"
           git checkout --quiet FETCH_HEAD
-      - name: Get the tools
-        run: ci/tools
+      - name: Install cairn
+        run: |
+          cd "$RUNNER_TEMP"
+          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+          echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
+          tar -xzf cairn.tar.gz
+          ./share/cairn/ci/tools
       - name: Get what the last job finished
         if: vars.CAIRN_RUNNER == ''
         uses: actions/cache/restore@v4
@@ -89,10 +103,10 @@ jobs:
       - name: Build, test and commit published fixes
         env:
           CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
-        run: ci/job update
+        run: $RUNNER_TEMP/share/cairn/ci/job update
       - name: Drop what no package or unfinished update needs
         if: vars.CAIRN_RUNNER == '' && !cancelled()
-        run: target/release/cairn gc --keep-days 2
+        run: $RUNNER_TEMP/bin/cairn gc --keep-days 2
       - name: Keep what is finished
         if: vars.CAIRN_RUNNER == '' && !cancelled()
         uses: actions/cache/save@v4
