@@ -4,39 +4,49 @@
 //! against a hash in the lock file, so the text decides the image.
 
 mod cargo;
+mod download;
+mod file;
 mod git;
+mod go;
+mod mount;
+mod node;
 mod npm;
+mod pnpm;
 mod python;
+mod yarn;
+mod zip;
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use cairn_build::drivers::normal::Builder;
 use cairn_build::pinned;
-use cairn_build::steps::Key;
 use cairn_core::containerfile::Recipe;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::failure::{Failure, Result};
 use cairn_core::image::Config;
 use cairn_core::platform::Platform;
-use cairn_core::tar::Kind;
-use cairn_core::tree::{Package, read_text};
-use cairn_core::{parallel, text};
-use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_core::text::redact;
+use cairn_core::tree::Package;
 use cairn_packaging::Packager;
-use cairn_packaging::lock::Locked;
-use cairn_packaging::new::locked;
 
 use crate::settings::Settings;
+use download::Downloader;
+use file::{Format, LockFile};
+use mount::Mount;
 
 /// The names that need no setting, and the files that each may stand for.
-const USUAL: [(&str, &[&str]); 3] = [
+const USUAL: [(&str, &[&str]); 6] = [
     ("cargo-lock", &["Cargo.lock"]),
+    ("go-lock", &["go.work", "go.sum"]),
     ("npm-lock", &["npm-shrinkwrap.json", "package-lock.json"]),
+    ("pnpm-lock", &["pnpm-lock.yaml"]),
     ("python-lock", &["uv.lock", "pylock.toml", "poetry.lock", "requirements.txt"]),
+    ("yarn-lock", &["yarn.lock"]),
 ];
 
-type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+/// The label in which the image keeps its warnings, so that every build repeats them.
+const WARNINGS: &str = "warnings";
+
+type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
 pub fn is_lock(settings: &Settings, name: &str) -> bool {
     !candidates(settings, name).is_empty()
@@ -48,7 +58,8 @@ fn candidates<'a>(settings: &'a Settings, name: &str) -> Vec<&'a str> {
     settings.locks.get(name).map_or_else(usual, |file| vec![file.as_str()])
 }
 
-/// Gives each such name in the recipe its pin. Returns the file behind each.
+/// Gives each such name in the recipe its pin. Returns the file behind each, and under `NAME PATH` the files
+/// that are read with it, so that signatures and reviews cover them too.
 pub(crate) fn bind(
     dir: &Path,
     settings: &Settings,
@@ -66,18 +77,12 @@ pub(crate) fn bind(
             Failure::failed(format!("{name} needs {}", candidates.join(" or ")))
                 .hint(format!("for a file elsewhere, add {name} = \"PATH\" to [locks] in cairn.toml"))
         })?;
-        recipe.contexts.insert(name.clone(), format!("{name}@{}", read(dir, file, platform)?.1));
+        let lock = LockFile::read(dir, file)?;
+        recipe.contexts.insert(name.clone(), format!("{name}@{}", lock.pin(platform)));
+        files.extend(lock.companions.into_keys().map(|path| (format!("{name} {path}"), path)));
         files.insert(name.clone(), (*file).to_owned());
     }
     Ok(files)
-}
-
-/// The text of a lock file, and its pin.
-fn read(dir: &Path, file: &str, platform: Platform) -> Result<(String, Digest)> {
-    let text = read_text(dir, file).map_err(doing(format!("read {file}")))?.unwrap_or_default();
-    let mut key = Key::new("lock file 1");
-    key.platform(platform).text(file).text(&text);
-    Ok((text, key.finish()))
 }
 
 /// Makes the image for the lock file behind `name`, unless the store has it.
@@ -85,43 +90,44 @@ pub fn fetch(packager: &Packager<'_>, package: &Package, name: &str, offline: bo
     let Some(file) = package.application.as_ref().and_then(|application| application.locks.get(name)) else {
         return Ok(());
     };
-    let platform = package.platform();
-    let (text, pin) = read(&package.dir, file, platform)?;
-    let failure = Failure::failed(format!("cannot fetch the dependencies in {file}"));
-    if pinned::find(packager.store, &pin, platform).is_some() {
-        return Ok(());
-    } else if offline {
-        return Err(failure.cause("they are not in the store").hint("leave out --offline once"));
-    }
-    let make = || -> Attempt<()> {
-        let mut layer = Builder::new(packager.store)?;
-        match file {
-            _ if file.ends_with("Cargo.lock") => cargo::add(packager, &text, &mut layer)?,
-            _ if file.ends_with(".json") => npm::add(packager, &text, &mut layer)?,
-            _ if file.ends_with(".txt") => python::add_requirements(packager, &text, &mut layer)?,
-            _ => python::add(packager, &text, &mut layer)?,
-        }
-        Ok(pinned::save(
-            packager.store,
-            &pin,
-            platform,
-            &Config::scratch(platform.architecture()),
-            &[layer.finish_layer()?],
-        )?)
+    let (lock, platform) = (LockFile::read(&package.dir, file)?, package.platform());
+    let config = match pinned::find(packager.store, &lock.pin(platform), platform) {
+        Some(image) => image.config,
+        None => make(&lock, Downloader::new(*packager, offline), platform).map_err(|why| {
+            Failure::failed(format!("cannot fetch the dependencies in {file}")).cause(why).hint(match offline
+            {
+                true => "leave out --offline once",
+                false => "or let the RUN line download them: cairn build --allow-network",
+            })
+        })?,
     };
-    make().map_err(|why| {
-        failure.cause(why).hint("or let the RUN line download them: cairn build --allow-network")
-    })
+    for warning in config.labels.get(WARNINGS).into_iter().flat_map(|warnings| warnings.lines()) {
+        packager.report.warn(&format!("{file}: {warning}"));
+    }
+    Ok(())
 }
 
-/// Brings files into the store, and returns their hashes in the same order.
-fn download(packager: &Packager<'_>, files: &[Locked]) -> Attempt<Vec<Digest>> {
-    packager.report.note(&format!("Fetching {}", text::count(files.len(), "locked file")));
-    let results = parallel::map(files, MAX_DOWNLOADS, |file| locked::download(packager, file));
-    Ok(results.into_iter().collect::<Result<_>>().map_err(|failure| failure.line())?)
-}
-
-fn add_source(packager: &Packager<'_>, layer: &mut Builder<'_>, path: &str, source: &Digest) -> Attempt<()> {
-    let file = packager.store.open_source(source)?;
-    Ok(layer.add_own(path, Kind::File { size: file.metadata()?.len() }, 0o644, file)?)
+fn make(lock: &LockFile<'_>, downloader: Downloader<'_>, platform: Platform) -> Attempt<Config> {
+    if lock.text.trim().is_empty() && !matches!(lock.format, Format::Go | Format::Requirements) {
+        return Err("it is empty: lock the project again".into());
+    } else if let Some(line) = lock.text.lines().position(|line| line.starts_with("<<<<<<<")) {
+        return Err(format!("line {} begins a merge conflict", line + 1).into());
+    }
+    let add = match lock.format {
+        Format::Cargo => cargo::add,
+        Format::Go => go::add,
+        Format::Npm => npm::add,
+        Format::Pnpm => pnpm::add,
+        Format::Python | Format::Requirements => python::add,
+        Format::Yarn => yarn::add,
+    };
+    let store = downloader.packager.store;
+    let mut mount = Mount::new(store)?;
+    add(lock, downloader, &mut mount)?;
+    let mut config = Config::scratch(platform.architecture());
+    if !mount.warnings.is_empty() {
+        config.labels.insert(WARNINGS.to_owned(), redact(&mount.warnings.join("\n")));
+    }
+    pinned::save(store, &lock.pin(platform), platform, &config, &[mount.layer.finish_layer()?])?;
+    Ok(config)
 }

@@ -22,10 +22,12 @@ mod error;
 mod history;
 mod hosts;
 mod http;
+mod logins;
 pub mod mirrors;
+pub mod npmrc;
 mod proxy;
 mod public_address;
-mod pypi;
+pub mod pypi;
 mod registries;
 mod retry_after;
 #[cfg(feature = "https")]
@@ -42,11 +44,14 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-pub use clients::cargo::{DEFAULT_SOURCE, resolve as resolve_crates};
+pub use clients::cargo::{
+    DEFAULT_SOURCE, cached as cached_crate, home as cargo_home, resolve as resolve_crates,
+};
 pub use clients::{client, has_client, is_program};
 pub use error::{Attempt, AttemptError, FetchError};
 pub use hosts::MAX_DOWNLOADS;
 use http::Named;
+pub use logins::{INDEXES, Logins};
 pub use mirrors::Mirrors;
 
 /// How far a download has come: bytes so far and, when the server said so, in all.
@@ -81,6 +86,7 @@ pub struct Fetcher {
     /// Where cargo's registry keeps its crates.
     crate_template: OnceLock<Option<String>>,
     pypi: pypi::Indexes,
+    npm: OnceLock<(npmrc::Npmrc, Logins)>,
     /// Made for the first download, since a build with nothing to fetch has no time for it.
     http: OnceLock<http::Client>,
 }
@@ -140,6 +146,11 @@ impl Fetcher {
     /// The same for a location from a definition or a lock file, which must be public.
     pub fn unhashed_public(&self, location: &str, into: &Path) -> Result<(), AttemptError> {
         self.unhashed_from(Location::parse(location, Named::ByDefinition), into)
+    }
+
+    /// The same for a URL that a project names. It must be public, unless the user trusts its host.
+    pub fn unhashed_as(&self, url: &str, logins: &Logins, into: &Path) -> Result<(), AttemptError> {
+        self.http().download_as(url, Named::of(url, logins), logins, into, &mut |_| {}).map(drop)
     }
 
     fn unhashed_from(&self, place: Location, into: &Path) -> Result<(), AttemptError> {

@@ -8,18 +8,20 @@
 //!
 //! Each format has one reader, for applications and for lists of sources.
 //!
-//! Only what a registry has can be fetched by name: a Git repository or another directory in a lock file is an
-//! error that names it, but for the project's own packages, which are in its source archive.
+//! A list of sources can name only what a registry has. There, a Git repository or another directory is an error,
+//! except for the project's own packages, which are in its source archive.
 
 pub mod cargo;
 pub mod npm;
 pub mod python;
 
 use crate::guess::is_version;
-use cairn_core::digest::Digest;
+use base64::prelude::{BASE64_STANDARD, Engine as _};
+use cairn_build::steps::Key;
+use cairn_core::digest::{self, Digest};
 use cairn_core::text::without_mark;
 use sha1::Sha1;
-use sha2::{Digest as _, Sha512};
+use sha2::{Sha224, Sha512};
 use std::collections::BTreeSet;
 use std::io::{self, Read};
 
@@ -61,20 +63,60 @@ pub enum Hash {
     Sha512(Vec<u8>),
     /// The same for old npm packages.
     Sha1(Vec<u8>),
+    /// Older releases of Corepack pin a package manager with it.
+    Sha224(Vec<u8>),
 }
 
 impl Hash {
     /// The SHA-256 of a file that is what the lock file says; `None` if it is another.
-    pub fn digest(&self, mut file: impl Read) -> io::Result<Option<Digest>> {
-        let mut bytes = Vec::new();
-        file.read_to_end(&mut bytes)?;
-        let digest = Digest::of(&bytes);
-        let fits = match self {
-            Hash::Sha256(wanted) => digest == *wanted,
-            Hash::Sha1(wanted) => Sha1::digest(&bytes)[..] == wanted[..],
-            Hash::Sha512(wanted) => Sha512::digest(&bytes)[..] == wanted[..],
+    pub fn digest(&self, file: impl Read) -> io::Result<Option<Digest>> {
+        fn with<H: sha2::Digest + io::Write>(file: impl Read, wanted: &[u8]) -> io::Result<Option<Digest>> {
+            let mut hasher = H::new();
+            let (digest, _) = digest::copy(file, &mut hasher)?;
+            Ok((hasher.finalize()[..] == *wanted).then_some(digest))
+        }
+        match self {
+            Hash::Sha256(wanted) => {
+                Ok(Some(digest::copy(file, io::sink())?.0).filter(|found| found == wanted))
+            }
+            Hash::Sha1(wanted) => with::<Sha1>(file, wanted),
+            Hash::Sha224(wanted) => with::<Sha224>(file, wanted),
+            Hash::Sha512(wanted) => with::<Sha512>(file, wanted),
+        }
+    }
+
+    /// The strongest hash in npm's `integrity`, a list of `ALGORITHM-BASE64`.
+    pub fn from_integrity(integrity: &str) -> Option<Hash> {
+        ["sha512", "sha256", "sha1"].into_iter().find_map(|algorithm| {
+            let encoded =
+                integrity.split(' ').find_map(|hash| hash.strip_prefix(algorithm)?.strip_prefix('-'))?;
+            Hash::new(algorithm, BASE64_STANDARD.decode(encoded).ok()?)
+        })
+    }
+
+    pub fn from_hex(algorithm: &str, hex: &str) -> Option<Hash> {
+        let byte = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
+        Hash::new(algorithm, (0..hex.len()).step_by(2).map(byte).collect::<Option<_>>()?)
+    }
+
+    fn new(algorithm: &str, bytes: Vec<u8>) -> Option<Hash> {
+        match algorithm {
+            "sha1" => Some(Hash::Sha1(bytes)),
+            "sha224" => Some(Hash::Sha224(bytes)),
+            "sha256" => Some(Hash::Sha256(Digest::from_bytes(bytes.try_into().ok()?))),
+            "sha512" => Some(Hash::Sha512(bytes)),
+            _ => None,
+        }
+    }
+
+    /// The key under which the store records the SHA-256 of the download that matched.
+    pub fn key(&self) -> Digest {
+        let mut key = Key::new("locked file");
+        match self {
+            Hash::Sha256(digest) => key.bytes(digest.as_bytes()),
+            Hash::Sha1(bytes) | Hash::Sha224(bytes) | Hash::Sha512(bytes) => key.bytes(bytes),
         };
-        Ok(fits.then_some(digest))
+        key.finish()
     }
 }
 
@@ -99,6 +141,9 @@ pub enum Error {
     OldPoetry,
     #[error("{0:?} is not a version")]
     Version(String),
+    /// What cannot be installed as the lock file says, with the remedy.
+    #[error("{0}")]
+    Refused(String),
 }
 
 /// Whether a file is called like a lock file.
@@ -182,7 +227,7 @@ fn sha256(text: &str) -> Option<Hash> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use base64::prelude::{BASE64_STANDARD, Engine as _};
+    use sha2::Digest as _;
 
     fn read(text: &str) -> Result<Lock, Error> {
         super::read(text, Options::default())

@@ -3,9 +3,12 @@
 //! ```text
 //! config.toml                 replaces each source with a directory
 //! registry/NAME-VERSION/      an unpacked crate
+//! registry-N/NAME-VERSION/    the same from another registry
 //! git-N/.repository/          the files of a commit
 //! git-N/NAME-VERSION          a link to a crate in there, so that paths out of the crate still work
 //! ```
+
+mod registry;
 
 use std::collections::BTreeMap;
 use std::io;
@@ -14,16 +17,16 @@ use std::path::Path;
 use cairn_build::drivers::normal::Builder;
 use cairn_core::tar::{Kind, Reader};
 use cairn_fetch::fetch::DEFAULT_SOURCE;
-use cairn_packaging::Packager;
 use cairn_packaging::lock::cargo::{CargoLock, Crate};
 use cairn_packed::Packing;
 use percent_encoding::percent_decode_str;
 use toml_edit::{DocumentMut, Item, value};
 
-use super::{Attempt, download, git};
+use super::download::{Place, Wanted};
+use super::{Attempt, Downloader, LockFile, Mount, git};
 
-pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let lock = CargoLock::parse(text)?;
+pub(super) fn add(file: &LockFile<'_>, downloader: Downloader<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
+    let (lock, layer) = (CargoLock::parse(&file.text)?, &mut mount.layer);
     let mut sources: BTreeMap<&str, Vec<&Crate>> = BTreeMap::new();
     for package in &lock.crates {
         if let Some(source) = &package.source {
@@ -33,15 +36,19 @@ pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) 
     let mut config = "[net]\noffline = true\n".to_owned();
     for (number, (source, packages)) in sources.into_iter().enumerate() {
         let (directory, original) = if source == DEFAULT_SOURCE {
-            add_crates(packager, &packages, layer)?;
+            add_crates(&downloader, &packages, None, "registry", layer)?;
             ("registry".to_owned(), "[source.crates-io]\n".to_owned())
+        } else if source.starts_with("registry+") || source.starts_with("sparse+") {
+            let (index, directory) = (source.trim_start_matches("registry+"), format!("registry-{number}"));
+            add_crates(&downloader, &packages, Some(&registry::Other::find(file, index)), &directory, layer)?;
+            (directory, format!("[source.original-{number}]\nregistry = {index:?}\n"))
         } else {
-            let unknown = || format!("{} is from another registry, {source}", packages[0].name);
+            let unknown = || format!("{} has an unknown kind of source, {source}", packages[0].name);
             let (address, commit) =
                 source.strip_prefix("git+").and_then(|rest| rest.split_once('#')).ok_or_else(unknown)?;
             let (url, query) = address.split_once('?').unwrap_or((address, ""));
             let directory = format!("git-{number}");
-            add_repository(git::files(packager, url, commit)?, &packages, &directory, layer)?;
+            add_repository(git::files(&downloader, url, commit)?, &packages, &directory, layer)?;
             // Since its version 4, a lock file percent-encodes the names of branches and tags.
             let reference = query.split_once('=').map(|(kind, name)| {
                 format!("{kind:?} = {:?}\n", percent_decode_str(name).decode_utf8_lossy())
@@ -57,24 +64,42 @@ pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) 
     Ok(layer.add_text("config.toml", &config)?)
 }
 
-fn add_crates(packager: &Packager<'_>, packages: &[&Crate], layer: &mut Builder<'_>) -> Attempt<()> {
-    let locked = |package: &&Crate| {
-        package.archive().ok_or(format!("{} has no checksum: run cargo generate-lockfile", package.release()))
-    };
-    let files: Vec<_> = packages.iter().map(locked).collect::<Result<_, _>>()?;
-    for (release, hash) in packages.iter().map(|package| package.release()).zip(download(packager, &files)?) {
-        let mut archive = Reader::foreign(Packing::Gzip.unpack(packager.store.open_source(&hash)?));
+fn add_crates(
+    downloader: &Downloader<'_>,
+    packages: &[&Crate],
+    other: Option<&registry::Other<'_>>,
+    directory: &str,
+    layer: &mut Builder<'_>,
+) -> Attempt<()> {
+    let hashes = downloader.each(packages, |package| {
+        let release = package.release();
+        let locked =
+            package.archive().ok_or(format!("{release} has no checksum: run cargo generate-lockfile"))?;
+        let place = match other {
+            Some(other) => Place::Program(Box::new(|| other.download(package, &locked.hash))),
+            None => Place::Registry(locked.location),
+        };
+        downloader.file(&Wanted { name: format!("{release}.crate"), places: vec![place] }, &locked.hash)
+    })?;
+    for (release, hash) in packages.iter().map(|package| package.release()).zip(hashes) {
+        let mut archive =
+            Reader::foreign(Packing::Gzip.unpack(downloader.packager.store.open_source(&hash)?));
         while let Some(entry) = archive.next_entry()? {
             if entry.path.split(|byte| *byte == b'/').next() != Some(release.as_bytes()) {
                 return Err(format!("the crate {release} has a file outside its directory").into());
             }
             if matches!(entry.kind, Kind::File { .. } | Kind::Symlink { .. }) {
                 let mode = if entry.mode & 0o100 == 0 { 0o644 } else { 0o755 };
-                layer.add_own([b"registry/", &entry.path[..]].concat(), entry.kind, mode, &mut archive)?;
+                layer.add_own(
+                    [directory.as_bytes(), b"/", &entry.path[..]].concat(),
+                    entry.kind,
+                    mode,
+                    &mut archive,
+                )?;
             }
         }
         let checksum = format!(r#"{{"files":{{}},"package":"{}"}}"#, hash.hex());
-        layer.add_text(&format!("registry/{release}/.cargo-checksum.json"), &checksum)?;
+        layer.add_text(&format!("{directory}/{release}/.cargo-checksum.json"), &checksum)?;
     }
     Ok(())
 }

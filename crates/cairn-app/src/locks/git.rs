@@ -8,7 +8,7 @@ use cairn_core::text::redact;
 use cairn_fetch::git::Git;
 use cairn_packaging::Packager;
 
-use super::Attempt;
+use super::{Attempt, Downloader};
 
 const MAX_DEPTH: usize = 8;
 
@@ -19,8 +19,9 @@ pub(super) struct File {
     pub data: Vec<u8>,
 }
 
-pub(super) fn files(packager: &Packager<'_>, url: &str, commit: &str) -> Attempt<Vec<File>> {
-    nested(packager, url, commit, 0)
+pub(super) fn files(downloader: &Downloader<'_>, url: &str, commit: &str) -> Attempt<Vec<File>> {
+    downloader.require_network(url)?;
+    nested(&downloader.packager, url, commit, 0)
 }
 
 fn nested(packager: &Packager<'_>, url: &str, commit: &str, depth: usize) -> Attempt<Vec<File>> {

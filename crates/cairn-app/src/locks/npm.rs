@@ -1,40 +1,72 @@
-//! `package-lock.json`, as a directory to mount at `/npm`: the archives, and a copy of the lock file that points at them.
+//! `package-lock.json`, as a directory to mount at `/npm`.
+//!
+//! ```text
+//! package-lock.json   a copy that points at the archives
+//! HASH.tgz            a package from a registry
+//! urls/HASH.tgz       one that is required by its URL, which npm accepts only from there or from its cache
+//! ```
 
-use cairn_build::drivers::normal::Builder;
+use std::collections::{BTreeMap, BTreeSet};
+
 use cairn_core::json::Value;
-use cairn_packaging::Packager;
+use cairn_packaging::lock::Hash;
 use cairn_packaging::lock::npm::{Module, NpmLock};
-use std::collections::BTreeMap;
 
-use super::{Attempt, add_source, download};
+use super::download::all;
+use super::node::{Archive, Registries, allows};
+use super::{Attempt, Downloader, LockFile, Mount};
 
-pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let NpmLock { document: mut lock, mut modules } = NpmLock::parse(text)?;
+pub(super) fn add(file: &LockFile<'_>, downloader: Downloader<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
+    let NpmLock { document: mut lock, mut modules } = NpmLock::parse(&file.text)?;
     // To install from version 1, today's npm asks the registry, which a build cannot reach.
     let too_old = "it is in the format of npm 6: run npm install --package-lock-only --lockfile-version 3";
     let mut packages = lock.get("packages").and_then(Value::as_object).ok_or(too_old)?.to_vec();
     modules.retain(is_downloaded);
-    let files: Vec<_> = modules.iter().map(Module::archive).collect::<Result<_, _>>()?;
-    let hashes: BTreeMap<_, _> =
-        modules.iter().map(|module| &module.path).zip(download(packager, &files)?).collect();
+    let specifiers: BTreeSet<&str> = packages.iter().flat_map(|(_, package)| specifiers(package)).collect();
+    let archives = modules.iter().map(|Module { name, version, resolved, integrity, .. }| {
+        let is_direct = !resolved.is_empty() && specifiers.contains(resolved.as_str());
+        Archive::new(
+            name,
+            (!is_direct).then_some(version.as_str()),
+            resolved,
+            Hash::from_integrity(integrity),
+        )
+    });
+    let archives = all(archives)?;
+    let hashes = Registries::new(file, downloader)?.download(&archives)?;
+    let mut moved = BTreeMap::new();
+    for ((module, archive), hash) in modules.iter().zip(&archives).zip(hashes) {
+        let name = format!("{}.tgz", hash.hex());
+        if archive.version.is_some() {
+            mount.add_source(&name, &hash)?;
+            moved.insert(&module.path, format!("file:/npm/{name}"));
+        } else {
+            mount.add_source(&format!("urls/{name}"), &hash)?;
+            mount.warn(format!(
+                "{} comes from a URL, so run `npm cache add /npm/urls/*` before npm ci",
+                module.name
+            ));
+        }
+    }
     for (path, package) in &mut packages {
-        let Some(hash) = hashes.get(&*path) else { continue };
-        let file = format!("{}.tgz", hash.hex());
-        add_source(packager, layer, &file, hash)?;
-        set(package, "resolved", format!("file:/npm/{file}").into());
+        if let Some(resolved) = moved.remove(&*path) {
+            set(package, "resolved", resolved.into());
+        }
     }
     set(&mut lock, "packages", Value::Object(packages));
-    Ok(layer.add_text("package-lock.json", &lock.indented())?)
+    mount.add_text("package-lock.json", &lock.indented())
 }
 
-/// Whether npm needs the archive on Linux with one of our CPUs.
+/// How a package asks for each of its dependencies.
+fn specifiers(package: &Value) -> impl Iterator<Item = &str> {
+    let tables = ["dependencies", "devDependencies", "optionalDependencies"].into_iter();
+    tables.filter_map(|key| package.get(key)?.as_object()).flatten().filter_map(|(_, value)| value.as_str())
+}
+
+/// Whether npm needs the archive on Linux with one of our CPUs, and does not find it in the project.
 fn is_downloaded(module: &Module) -> bool {
-    let allows = |names: &Option<Vec<String>>, ours: &[&str]| {
-        let fits = |name: &String| name.starts_with('!') || name == "any" || ours.contains(&name.as_str());
-        names.as_ref().is_none_or(|names| names.iter().any(fits))
-    };
     let runs_here = allows(&module.os, &["linux"]) && allows(&module.cpu, &["x64", "arm64"]);
-    module.has_archive() && (runs_here || !module.optional)
+    module.has_archive() && !module.resolved.starts_with("file:") && (runs_here || !module.optional)
 }
 
 fn set(object: &mut Value, key: &str, value: Value) {

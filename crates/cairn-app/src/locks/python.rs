@@ -1,107 +1,192 @@
-//! Python's lock files, as a directory for pip: the locked files, and a `requirements.txt` that finds only them.
+//! Python's lock files, as a directory to mount at `/python`.
+//!
+//! ```text
+//! FILE.whl, FILE.tar.gz   the files from indexes that can work on this platform
+//! direct/N/FILE           a file that is required by its URL or path, or a Git commit
+//! locked.txt              all that production needs, for pip install --no-deps
+//! extra-NAME.txt          the same with an extra; also group-NAME.txt and package-NAME.txt
+//! requirements.txt        for pip without --no-deps, together with constraints.txt
+//! ```
+//!
+//! pip leaves a file `REQUESTED` in each package that it is asked for. So for uv, `requirements.txt` names only the
+//! direct dependencies: a longer list would change the digests of existing images.
+
+mod files;
+mod indexes;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use cairn_build::drivers::normal::Builder;
-use cairn_core::digest::Digest;
-use cairn_core::platform::Platform;
-use cairn_core::text;
-use cairn_packaging::Packager;
-use cairn_packaging::lock::python::{self, Distribution, PythonLock};
-use cairn_packaging::lock::{Error, Hash, Locked};
+use cairn_core::parallel;
+use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_fetch::fetch::pypi::normal_name;
+use cairn_packaging::lock::python::PythonLock;
+use cairn_packaging::lock::python::plan::{File, Origin, Plan, Python, Release, Request};
+use cairn_packaging::lock::python::requirements::{self, PipOptions};
 
-use super::{Attempt, add_source, download};
+use super::download::all;
+use super::{Attempt, Downloader, Format, LockFile, Mount, git};
+use indexes::Indexes;
 
-/// `uv.lock`, `pylock.toml` or `poetry.lock`.
-pub(super) fn add(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let lock = PythonLock::parse(text)?;
-    let mut files = Vec::new();
-    for package in lock.downloads() {
-        files.extend(usable(packager.tree.platform, &package.name, package.files())?);
-    }
-    layer.add_text("constraints.txt", &lock.downloads().filter_map(constraint).collect::<String>())?;
-    let requirements = lock.requirements().into_iter().map(|wanted| wanted.to_string());
-    finish(packager, layer, &files, requirements.chain(["--constraint constraints.txt".to_owned()]).collect())
+/// The version in `pallet/python`. It decides the warnings and errors, but not the files.
+const PALLET: Python = [3, 13, 99];
+
+/// The files that pip gets for each release, by its position in the plan.
+type Files = BTreeMap<usize, Vec<File>>;
+
+pub(super) fn add(lock: &LockFile<'_>, downloader: Downloader<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
+    let machine = downloader.packager.tree.platform.machine();
+    let (mut plan, options) = if lock.format == Format::Requirements {
+        requirements::plan(lock.companions.values().chain([&lock.text]).map(String::as_str), machine)?
+    } else {
+        (
+            PythonLock::parse(&lock.text)?.plan(machine, lock.companion("pyproject.toml"))?,
+            PipOptions::default(),
+        )
+    };
+    mount.warnings.append(&mut plan.warnings);
+    let indexes = Indexes::new(lock, downloader, options)?;
+    let files = choose_files(&plan, &indexes, machine)?;
+    add_files(&plan, &files, &indexes, mount)?;
+    warn(&plan, &files, &indexes.downloader, mount);
+    add_lists(&plan, &files, &indexes.options, mount)
 }
 
-/// A `requirements.txt` with hashes. It has no file names, so the index is asked for them.
-pub(super) fn add_requirements(packager: &Packager<'_>, text: &str, layer: &mut Builder<'_>) -> Attempt<()> {
-    let (mut files, mut requirements) = (Vec::new(), Vec::new());
-    let scratch = packager.store.tmp_dir()?;
-    for line in text.replace("\r\n", "\n").replace("\\\n", " ").lines() {
-        let mut parts = line.split('#').next().unwrap_or_default().split("--hash").map(str::trim);
-        let requirement = parts.next().unwrap_or_default();
-        if requirement.is_empty()
-            || ["-i", "--index-url", "--extra-index-url", "--require-hashes"]
-                .iter()
-                .any(|option| requirement.starts_with(option))
-        {
-            continue;
+fn choose_files(plan: &Plan, indexes: &Indexes<'_>, machine: &str) -> Attempt<Files> {
+    let positions: BTreeSet<usize> =
+        plan.others.values().chain([&plan.main]).flat_map(|it| it.positions()).collect();
+    let chosen = parallel::map(&Vec::from_iter(positions), MAX_DOWNLOADS, |position| {
+        let release = &plan.releases[*position];
+        if matches!(release.origin, Origin::Git { .. } | Origin::Directory(_)) {
+            return Ok((*position, Vec::new()));
         }
-        let hashes: Vec<Digest> = parts.filter_map(|part| text::hash(part.trim_start_matches('='))).collect();
-        if hashes.is_empty() || !requirement.starts_with(|c: char| c.is_ascii_alphanumeric()) {
+        let usable =
+            files::usable(indexes.named(release)?, machine, indexes.options.wants_source(&release.name));
+        if usable.is_empty() && plan.main.choice(PALLET).is_some_and(|main| main.contains_key(position)) {
             return Err(format!(
-                "{requirement} has no hash: use pip-compile --generate-hashes, pip lock or uv lock"
+                "{} has neither a wheel for musl on {machine} nor a source archive in the lock file \
+                 (pip lock records only its own machine's wheel; uv lock and pip-compile record all files)",
+                title(release)
             )
             .into());
         }
-        let name = requirement
-            .split(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c))
-            .next()
-            .unwrap_or_default();
-        let known = packager.fetcher.pypi_files(name, &scratch.path().join("index"))?;
-        // Otherwise an index could choose what is installed, by leaving a file out.
-        let named = |hash: &Digest| -> Attempt<_> {
-            let (file, _) = known
-                .iter()
-                .find(|(_, known)| known == hash)
-                .ok_or(format!("the index has no file of {name} with {hash}"))?;
-            Ok((file.as_str(), Some(Hash::Sha256(*hash))))
-        };
-        files.extend(usable(
-            packager.tree.platform,
-            name,
-            hashes.iter().map(named).collect::<Attempt<_>>()?,
-        )?);
-        requirements.push(requirement.to_owned());
-    }
-    finish(packager, layer, &files, requirements)
+        Ok((*position, usable))
+    });
+    Ok(all(chosen)?.into_iter().collect())
 }
 
-/// A wheel without compiled code; otherwise the source archive and the wheels for musl.
-fn usable(
-    platform: Platform,
-    name: &str,
-    mut files: Vec<(&str, Option<Hash>)>,
-) -> Result<Vec<Locked>, Error> {
-    let is_pure = |file: &str| file.ends_with("-none-any.whl");
-    let has_pure = files.iter().any(|(file, _)| is_pure(file));
-    let is_ours = |file: &str| {
-        !file.ends_with(".whl") || file.contains("musllinux") && file.contains(platform.machine())
+fn add_files(plan: &Plan, files: &Files, indexes: &Indexes<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
+    let mut wanted = BTreeMap::new();
+    for (position, files) in files {
+        let release = &plan.releases[*position];
+        if let Origin::Git { url, commit, .. } = &release.origin {
+            mount.add_file(&path(*position, release, None), pack(&indexes.downloader, url, commit)?)?;
+        }
+        for file in files {
+            let earlier = wanted.insert(path(*position, release, Some(file)), (release, file));
+            if earlier.is_some_and(|(_, other)| other.hash != file.hash) {
+                return Err(format!("it has two different files called {}", file.name).into());
+            }
+        }
+    }
+    let wanted = Vec::from_iter(wanted);
+    let hashes = indexes.downloader.each(&wanted, |(_, (release, file))| indexes.download(release, file))?;
+    wanted.iter().zip(hashes).try_for_each(|((path, _), hash)| mount.add_source(path, &hash))
+}
+
+/// A commit as an archive, because pip builds a directory in place and the mount is read-only.
+fn pack(downloader: &Downloader<'_>, url: &str, commit: &str) -> Attempt<std::fs::File> {
+    let store = downloader.packager.store;
+    let mut archive = Builder::new(store)?;
+    for file in git::files(downloader, url, commit)? {
+        archive.add_own(format!("source/{}", file.path), file.kind, file.mode, &file.data[..])?;
+    }
+    Ok(store.open_blob(&archive.finish_layer()?.digest)?)
+}
+
+fn path(position: usize, release: &Release, file: Option<&File>) -> String {
+    let name = file.map_or("source.tar", |file| &file.name);
+    if matches!(release.origin, Origin::Index(_)) {
+        name.to_owned()
+    } else {
+        format!("direct/{position}/{name}")
+    }
+}
+
+fn add_lists(plan: &Plan, files: &Files, options: &PipOptions, mount: &mut Mount<'_>) -> Attempt<()> {
+    let line = |position: usize, extras: &BTreeSet<String>| {
+        let release @ Release { name, specifier, origin, .. } = &plan.releases[position];
+        let extras = Vec::from_iter(extras.iter().cloned()).join(",");
+        let name = if extras.is_empty() { name.clone() } else { format!("{name}[{extras}]") };
+        match origin {
+            Origin::Directory(_) => None,
+            Origin::Index(_) => Some(name + specifier),
+            Origin::Archive { subdirectory, .. } | Origin::Git { subdirectory, .. } => {
+                let at = if name.is_empty() { "" } else { " @ " };
+                let fragment = if subdirectory.is_empty() { "" } else { "#subdirectory=" };
+                let path = path(position, release, files[&position].first());
+                Some(format!("{name}{at}file:///python/{path}{fragment}{subdirectory}"))
+            }
+        }
     };
-    files.retain(|(file, _)| if has_pure { is_pure(file) } else { is_ours(file) });
-    files.into_iter().map(|(file, hash)| python::locked(name, file, hash)).collect()
+    let plain = |position: usize, _: &Request| line(position, &BTreeSet::new());
+    let mut head = "--no-index\n--find-links .\n".to_owned();
+    head.extend(options.formats.iter().map(|(option, names)| format!("{option} {names}\n")));
+    for (name, list) in plan.others.iter().chain([(&"locked".to_owned(), &plan.main)]) {
+        mount.add_text(&format!("{name}.txt"), &format!("{head}{}", list.render(plain)))?;
+    }
+    let requested = plan.main.render(|position, request| line(position, request.as_ref()?));
+    let others = plan.main.render(|position, request| plain(position, request).filter(|_| request.is_none()));
+    mount.add_text("constraints.txt", &others)?;
+    mount.add_text("requirements.txt", &format!("{head}{requested}--constraint constraints.txt\n"))
 }
 
-/// uv can lock several versions of a package, each for certain environments.
-fn constraint(Distribution { name, version, resolution_markers, .. }: &Distribution) -> Option<String> {
-    if resolution_markers.is_empty() {
-        return None;
+/// Names what would otherwise fail in the middle of the build, or when the image runs.
+fn warn(plan: &Plan, files: &Files, downloader: &Downloader<'_>, mount: &mut Mount<'_>) {
+    let python = format!("Python {}.{}", PALLET[0], PALLET[1]);
+    let is_supported = plan.main.supports(PALLET);
+    if !is_supported {
+        mount.warn(format!(
+            "it is for Python {}, so it may lack wheels for {python} in pallet/python: widen that range and lock again",
+            plan.requires_python
+        ));
     }
-    Some(format!("{name}=={version} ; {}\n", resolution_markers.join(" or ")))
+    let provided: BTreeSet<_> =
+        files.keys().map(|position| normal_name(&plan.releases[*position].name)).collect();
+    for position in plan.main.choice(PALLET).into_iter().flat_map(|main| main.keys()) {
+        let (release, files) = (&plan.releases[*position], &files[position]);
+        let lack = format!("{} has no wheel for {python} on musl", title(release));
+        match (&release.origin, files.iter().find(|file| !file.name.ends_with(".whl"))) {
+            (Origin::Directory(path), _) if matches!(path.as_str(), "." | "./" | "") => {}
+            (Origin::Directory(path), _) => {
+                mount.warn(format!(
+                    "{path} is your own code, so it is not in the list: copy it, and install it"
+                ));
+            }
+            (Origin::Git { .. }, _) => {
+                mount.warn(format!(
+                    "pip builds {} from Git, so its build backend must be locked too",
+                    title(release)
+                ));
+            }
+            _ if !is_supported || files.iter().any(|file| files::is_wheel_for(&file.name, PALLET)) => {}
+            (_, None) => mount.warn(format!("{lack}, and no source archive")),
+            (_, Some(source)) => {
+                let archive = source.hash.and_then(|hash| downloader.packager.store.open_source(&hash).ok());
+                let needs = archive.map(files::build_needs).unwrap_or_default();
+                mount.warn(format!("{lack}, so pip builds it. {}", needs.describe(&provided)));
+            }
+        }
+    }
 }
 
-fn finish(
-    packager: &Packager<'_>,
-    layer: &mut Builder<'_>,
-    files: &[Locked],
-    requirements: Vec<String>,
-) -> Attempt<()> {
-    for (file, hash) in files.iter().zip(download(packager, files)?) {
-        add_source(packager, layer, file.location.rsplit('/').next().unwrap_or_default(), &hash)?;
+fn title(release: &Release) -> String {
+    match &release.origin {
+        Origin::Archive { place, .. } | Origin::Git { url: place, .. } if release.name.is_empty() => {
+            place.split('?').next().unwrap_or(place).to_owned()
+        }
+        _ => format!("{}{}", release.name, release.specifier),
     }
-    Ok(layer.add_text(
-        "requirements.txt",
-        &format!("--no-index\n--find-links .\n{}\n", requirements.join("\n")),
-    )?)
 }
 
 #[cfg(test)]
@@ -109,21 +194,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pip_gets_only_files_that_work_with_musl_on_this_platform() {
-        let all = [
-            "a-none-any.whl",
-            "a.tar.gz",
-            "a-musllinux_aarch64.whl",
-            "a-musllinux_x86_64.whl",
-            "a-manylinux_aarch64.whl",
-        ];
-        for (offered, wanted) in [(&all[..], &all[..1]), (&all[1..], &all[1..3])] {
-            let files = offered.iter().map(|file| (*file, Some(Hash::Sha256(Digest::of(b""))))).collect();
-            let taken = usable(Platform::Arm64, "a", files).expect("all have hashes");
-            assert_eq!(
-                taken.iter().filter_map(|file| file.location.rsplit('/').next()).collect::<Vec<_>>(),
-                wanted
-            );
-        }
+    fn warnings_are_about_the_python_that_the_pallet_has() {
+        let pallet = concat!(env!("CARGO_MANIFEST_DIR"), "/../../packages/pallet/python/Containerfile");
+        let label = format!("image.version={}.{}.", PALLET[0], PALLET[1]);
+        assert!(std::fs::read_to_string(pallet).expect("the pallet").contains(&label));
     }
 }

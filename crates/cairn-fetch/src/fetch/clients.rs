@@ -52,11 +52,8 @@ pub(super) fn npm_registry(name: &str) -> Option<String> {
 
 pub(super) fn npm_url(entry: &Entry<'_>) -> Result<String, AttemptError> {
     let release = format!("{}@{}", entry.name, entry.version);
-    address(&ask(Registry::Npm, &["view", &release, "dist.tarball"])?, entry.file)
-}
-
-pub(super) fn pip_url(entry: &Entry<'_>) -> Result<String, AttemptError> {
-    address(&pip_index(entry.name)?, entry.file)
+    let said = ask(Registry::Npm, &["view", &release, "dist.tarball"])?;
+    said.lines().find(|line| super::is_http(line)).map(str::to_owned).ok_or_else(no_such_file)
 }
 
 /// All that pip says about a project's versions and files.
@@ -73,12 +70,8 @@ fn pip_index_arguments(name: &str) -> [&str; 7] {
     ["index", "versions", name, "-vv", "--pre", "--ignore-requires-python", "--disable-pip-version-check"]
 }
 
-/// The first address in a client's words that ends with this file.
-pub(super) fn address(said: &str, file: &str) -> Result<String, AttemptError> {
-    let words = said.split_whitespace().map(|word| word.split('#').next().unwrap_or(word));
-    let fits = |word: &&str| super::is_http(word) && super::file_name(word) == file;
-    let missing = || AttemptError::Client("the registry has no such file".to_owned());
-    words.into_iter().find(fits).map(str::to_owned).ok_or_else(missing)
+pub(super) fn no_such_file() -> AttemptError {
+    AttemptError::Client("the registry has no such file".to_owned())
 }
 
 /// Whether a directory in `PATH` has this program.
@@ -141,15 +134,6 @@ fn reason(said: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_address_of_the_very_file_is_taken_from_what_a_client_says() {
-        let said = "Found link https://f.example/ab/x-1.0-py3-none-any.whl (from https://i.example/x/), version: 1.0\n\
-                    Found link https://f.example/cd/x-1.0.tar.gz#sha256=00 (from https://i.example/x/), version: 1.0\n";
-        let found = address(said, "x-1.0.tar.gz").expect("it is there");
-        assert_eq!(found, "https://f.example/cd/x-1.0.tar.gz");
-        assert!(address(said, "x-1.1.tar.gz").is_err());
-    }
 
     #[test]
     fn the_reason_is_the_clients_own() {

@@ -1,6 +1,8 @@
 //! What went wrong at each place, in words that say what to do.
 
+use super::{INDEXES, Logins};
 use cairn_core::digest::Digest;
+use cairn_core::url::Address;
 use std::io;
 use std::time::Duration;
 
@@ -82,6 +84,24 @@ pub enum AttemptError {
 }
 
 impl AttemptError {
+    /// The message, with the remedy for a URL that a project names.
+    pub fn for_project(&self, url: &str, logins: &Logins) -> String {
+        let address = Address::split(url);
+        let setting = format!("{INDEXES}={}://{}", address.scheme.unwrap_or("https"), address.host());
+        match self {
+            Self::PrivateAddress(host) => {
+                format!("{host} is on this machine or a private network (if you trust it, set {setting})")
+            }
+            Self::Status { code: 401 | 403, .. } if !logins.trusts(url) => {
+                format!("{self} (to send it the login that the project names, set {setting})")
+            }
+            Self::Status { code: 401 | 403, .. } if logins.header(url).is_none() => {
+                format!("{self} (you have no login for it: see docs/lock-files.md, \"Private indexes\")")
+            }
+            _ => self.to_string(),
+        }
+    }
+
     /// Whether the host is overloaded, so that asking it by other means is of no use either.
     pub(super) fn is_refusal(&self) -> bool {
         match self {

@@ -9,7 +9,7 @@
 use super::hosts::{Hosts, MAX_DOWNLOADS};
 use super::proxy::{Proxies, Route};
 use super::public_address::{PrivateAddress, PublicResolver, refuse_private};
-use super::{AttemptError, OnProgress, Progress, retry_after};
+use super::{AttemptError, Logins, OnProgress, Progress, retry_after};
 use crate::snapshot;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
@@ -37,6 +37,13 @@ pub(super) enum Named {
     ByUser,
     /// A definition: no loopback or private address, and no redirect to one.
     ByDefinition,
+}
+
+impl Named {
+    /// For a URL in a project's files.
+    pub(super) fn of(url: &str, logins: &Logins) -> Named {
+        if logins.trusts(url) { Named::ByUser } else { Named::ByDefinition }
+    }
 }
 
 /// How long anything may take.
@@ -148,11 +155,23 @@ impl Client {
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
+        self.download_as(url, named, &Logins::default(), part, progress).map(drop)
+    }
+
+    /// The same with logins. Returns the URL after all redirects.
+    pub(super) fn download_as(
+        &self,
+        url: &str,
+        named: Named,
+        logins: &Logins,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<String, AttemptError> {
         let (mut tried, mut pause) = (0, self.timeouts.pause);
         loop {
             let had = size(part);
-            let (error, wait) = match self.once(url, named, part, progress) {
-                Ok(()) => return Ok(()),
+            let (error, wait) = match self.once(url, named, logins, part, progress) {
+                Ok(url) => return Ok(url),
                 Err(Failure::Final(error)) => return Err(error),
                 Err(Failure::Passing { error, wait }) => (error, wait),
             };
@@ -170,25 +189,32 @@ impl Client {
         }
     }
 
-    fn once(&self, url: &str, named: Named, part: &Path, progress: OnProgress<'_>) -> Result<(), Failure> {
+    fn once(
+        &self,
+        url: &str,
+        named: Named,
+        logins: &Logins,
+        part: &Path,
+        progress: OnProgress<'_>,
+    ) -> Result<String, Failure> {
         let have = size(part);
         let most = if snapshot::split(url).is_some() { SNAPSHOT_CONNECTIONS } else { MAX_DOWNLOADS };
         let mut url = url.to_owned();
         for _ in 0..=MAX_REDIRECTS {
             let slot = self.hosts.enter(&url, most)?;
-            let response = self.ask(&url, named, have)?;
+            let response = self.ask(&url, named, logins, have)?;
             if matches!(response.status().as_u16(), 200 | 206 | 404) {
                 slot.answered();
             }
             let range = ContentRange::of(&response);
             match response.status().as_u16() {
-                200 => return self.receive(response, File::create(part)?, (0, None), progress),
+                200 => return self.receive(response, File::create(part)?, (0, None), progress).map(|()| url),
                 206 if range.start == Some(have) => {
                     let file = OpenOptions::new().create(true).append(true).open(part)?;
-                    return self.receive(response, file, (have, range.total), progress);
+                    return self.receive(response, file, (have, range.total), progress).map(|()| url);
                 }
                 // All of it was there already.
-                416 if have > 0 && range.total == Some(have) => return Ok(()),
+                416 if have > 0 && range.total == Some(have) => return Ok(url),
                 // The rest that was asked for does not fit the server's file: start anew.
                 206 | 416 if have > 0 => {
                     fs::remove_file(part)?;
@@ -219,7 +245,7 @@ impl Client {
     }
 
     /// One request for what follows the first `have` bytes.
-    fn ask(&self, url: &str, named: Named, have: u64) -> Result<Response<Body>, Failure> {
+    fn ask(&self, url: &str, named: Named, logins: &Logins, have: u64) -> Result<Response<Body>, Failure> {
         let uri: Uri = url.parse().map_err(|e| AttemptError::Network(format!("{url}: {e}")))?;
         match uri.scheme_str() {
             Some("http") => {}
@@ -237,6 +263,9 @@ impl Client {
             }
         };
         let mut request = agent.get(&uri).config().proxy(proxy).build();
+        if let Some(header) = logins.header(url) {
+            request = request.header("Authorization", header);
+        }
         if have > 0 {
             request = request.header("Range", format!("bytes={have}-"));
         }

@@ -3,7 +3,8 @@
 
 use super::clients::{self, cargo};
 use super::http::Named;
-use super::{AttemptError, Fetcher, OnProgress, copy_file, history, is_http};
+use super::npmrc::Npmrc;
+use super::{AttemptError, Fetcher, Logins, OnProgress, copy_file, history, is_http};
 use cairn_core::digest::Digest;
 use cairn_core::plan::{Entry, Registry};
 use std::fs;
@@ -18,24 +19,53 @@ impl Fetcher {
         part: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
-        if let Some(base) = self.registries.get(&registry) {
-            return self.below(registry.argument(), base, path, part, progress);
-        }
-        let entry = registry.entry(path).map_err(|expected| AttemptError::Client(expected.to_owned()))?;
-        let mut download = |url: &str| self.http().download(url, Named::ByUser, part, progress);
-        match registry {
-            Registry::Crates => self.crate_file(&entry, checksum, part, &mut download),
-            Registry::Tree => history::archive(&self.tree, entry.name, part),
-            Registry::Pypi => download(&self.pypi_url(&entry, &part.with_extension("index"))?),
-            Registry::Npm => {
-                match clients::npm_registry(entry.name).map(|base| download(&format!("{base}/{path}"))) {
+        let entry = || registry.entry(path).map_err(|expected| AttemptError::Client(expected.to_owned()));
+        match (registry, self.registries.get(&registry)) {
+            (Registry::Npm, Some(base)) if is_http(base) => {
+                self.download_as_npm(&format!("{}/{path}", base.trim_end_matches('/')), part, progress)
+            }
+            // A Python mirror is either a copy of the files or an index.
+            (Registry::Pypi, Some(base)) => match self.below(registry.argument(), base, path, part, progress)
+            {
+                Err(AttemptError::Status { .. })
+                    if !self.mirrored_files(entry()?.name, &part.with_extension("index")).is_empty() =>
+                {
+                    self.pypi_file(&entry()?, checksum, part, progress)
+                }
+                result => result,
+            },
+            (_, Some(base)) => self.below(registry.argument(), base, path, part, progress),
+            (Registry::Crates, None) => {
+                let mut download = |url: &str| self.http().download(url, Named::ByUser, part, progress);
+                self.crate_file(&entry()?, checksum, part, &mut download)
+            }
+            (Registry::Tree, None) => history::archive(&self.tree, entry()?.name, part),
+            (Registry::Pypi, None) => self.pypi_file(&entry()?, checksum, part, progress),
+            (Registry::Npm, None) => {
+                let mut download = |url: &str| self.download_as_npm(url, part, progress);
+                match clients::npm_registry(entry()?.name).map(|base| download(&format!("{base}/{path}"))) {
                     None | Some(Err(AttemptError::Status { code: 400..=404, .. })) => {
-                        download(&clients::npm_url(&entry)?)
+                        download(&clients::npm_url(&entry()?)?)
                     }
                     Some(result) => result,
                 }
             }
         }
+    }
+
+    /// The user's settings for npm, and the user's logins with those in the settings.
+    pub fn npm_settings(&self) -> &(Npmrc, Logins) {
+        self.npm.get_or_init(|| {
+            let mirror = self.registries.get(&Registry::Npm);
+            let (settings, mut logins) = (Npmrc::of_user(mirror.is_none()), Logins::of_user());
+            settings.trust(&mut logins);
+            mirror.into_iter().for_each(|mirror| logins.trust_all(mirror));
+            (settings, logins)
+        })
+    }
+
+    fn download_as_npm(&self, url: &str, part: &Path, progress: OnProgress<'_>) -> Result<(), AttemptError> {
+        self.http().download_as(url, Named::ByUser, &self.npm_settings().1, part, progress).map(drop)
     }
 
     /// cargo downloads the first crate, and the others come in parallel from the same place.
@@ -70,7 +100,7 @@ impl Fetcher {
         let mirror = self.registries.get(&Registry::Npm).filter(|base| is_http(base));
         if let Some(base) = mirror.cloned().or_else(|| clients::npm_registry(name)) {
             let url = format!("{}/{name}", base.trim_end_matches('/'));
-            match self.http().download(&url, Named::ByUser, scratch, &mut |_| {}) {
+            match self.download_as_npm(&url, scratch, &mut |_| {}) {
                 Ok(()) => return Ok(tarball_versions(&String::from_utf8_lossy(&fs::read(scratch)?), name)),
                 Err(error) if mirror.is_some() || error.is_refusal() => return Err(error),
                 Err(_) => {}

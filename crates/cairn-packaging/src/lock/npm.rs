@@ -1,7 +1,6 @@
 //! package-lock.json and npm-shrinkwrap.json, in versions 1 to 3.
 
 use super::{Error, Hash, Lock, Locked, Options};
-use base64::prelude::{BASE64_STANDARD, Engine as _};
 use cairn_core::json::Value;
 use cairn_core::plan::Registry;
 use cairn_core::text::without_mark;
@@ -21,12 +20,12 @@ pub struct Module {
     /// Its key in `packages`. Version 1 has no such table.
     #[serde(skip)]
     pub path: String,
-    name: String,
-    version: String,
+    pub name: String,
+    pub version: String,
     #[serde(deserialize_with = "or_default")]
-    resolved: String,
+    pub resolved: String,
     #[serde(deserialize_with = "or_default")]
-    integrity: String,
+    pub integrity: String,
     link: bool,
     #[serde(rename = "inBundle", alias = "bundled")]
     bundled: bool,
@@ -113,29 +112,29 @@ impl Module {
     }
 
     /// Its file in the registry.
-    pub fn archive(&self) -> Result<Locked, Error> {
+    fn archive(&self) -> Result<Locked, Error> {
         let Module { name, version, resolved, integrity, .. } = self;
         let (name, version) =
             version.strip_prefix("npm:").and_then(|real| real.rsplit_once('@')).unwrap_or((name, version));
         if version.contains(':') {
             return Err(Error::NotInRegistry(format!("{name} ({version})")));
         }
-        let file = format!("{}-{version}.tgz", name.rsplit('/').next().unwrap_or(name));
+        let path = archive_path(name, version);
         // npm can be told to leave the registry's URLs out.
         let is_registry = resolved.starts_with("http")
-            && resolved.contains(&file)
+            && resolved.contains(path.rsplit('/').next().unwrap_or_default())
             && !resolved.contains("/releases/download/");
         if !resolved.is_empty() && !is_registry {
             return Err(Error::NotInRegistry(format!("{name} ({resolved})")));
         }
-        let hash = |prefix: &str| {
-            let encoded = integrity.split(' ').find_map(|hash| hash.strip_prefix(prefix))?;
-            BASE64_STANDARD.decode(encoded).ok()
-        };
-        let hash = hash("sha512-").map(Hash::Sha512).or_else(|| hash("sha1-").map(Hash::Sha1));
         Ok(Locked {
-            location: format!("{}/{name}/-/{file}", Registry::Npm),
-            hash: hash.ok_or_else(|| Error::NoHash(name.to_owned()))?,
+            location: format!("{}/{path}", Registry::Npm),
+            hash: Hash::from_integrity(integrity).ok_or_else(|| Error::NoHash(name.to_owned()))?,
         })
     }
+}
+
+/// Where most registries keep the archive of a release.
+pub fn archive_path(name: &str, version: &str) -> String {
+    format!("{name}/-/{}-{version}.tgz", name.rsplit('/').next().unwrap_or(name))
 }

@@ -14,7 +14,6 @@
 
 use crate::Packager;
 use crate::lock::{self, Hash, Lock, Locked, Options};
-use cairn_build::steps::Key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::parallel;
@@ -91,26 +90,13 @@ pub fn from_text(
     })
 }
 
-/// Brings a file of a lock file into the store, and returns its hash.
-pub fn download(packager: &Packager<'_>, locked: &Locked) -> Result<Digest> {
-    let location = &locked.location;
-    location
-        .parse::<SourceUrl>()
-        .map_err(|expected| Failure::failed(format!("{location:?} is not a source: expected {expected}")))?;
-    let digest = sha256(packager, locked, None)?;
-    packager.download(location, &[], &digest)?;
-    Ok(digest)
-}
-
 /// The SHA-256 of the file that the lock file means. `likely` is what a definition has for the same location.
 fn sha256(packager: &Packager<'_>, locked: &Locked, likely: Option<Digest>) -> Result<Digest> {
     let (store, location) = (packager.store, &locked.location);
-    let mut key = Key::new("locked file");
-    match &locked.hash {
-        Hash::Sha256(digest) => return Ok(*digest),
-        Hash::Sha512(bytes) | Hash::Sha1(bytes) => key.bytes(bytes),
-    };
-    let key = key.finish();
+    if let Hash::Sha256(digest) = locked.hash {
+        return Ok(digest);
+    }
+    let key = locked.hash.key();
     let checked = |digest: Digest| locked.hash.digest(store.open_source(&digest).ok()?).ok()?;
     let earlier = || String::from_utf8(store.get_step(&key).ok()??).ok()?.parse().ok();
     if let Some(digest) = likely.into_iter().chain(earlier()).find_map(checked) {

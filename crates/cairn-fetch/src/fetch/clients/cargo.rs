@@ -117,8 +117,12 @@ fn prefix(name: &str) -> String {
     }
 }
 
+/// Where cargo keeps the user's settings and its cache.
+pub fn home() -> Option<PathBuf> {
+    env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")))
+}
+
 fn registries(kind: &str) -> impl Iterator<Item = PathBuf> + use<> {
-    let home = env::var_os("CARGO_HOME").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".cargo")));
-    let entries = home.and_then(|home| fs::read_dir(home.join("registry").join(kind)).ok());
+    let entries = home().and_then(|home| fs::read_dir(home.join("registry").join(kind)).ok());
     entries.into_iter().flatten().flatten().map(|entry| entry.path())
 }
