@@ -1,7 +1,7 @@
 FROM pallet/python-dev AS build
 # pip's own bytecode would hold the name of a temporary directory.
 RUN --mount=from=python-lock,target=/python \
-    pip install --no-compile --target /app -r /python/requirements.txt \
+    pip install --no-index --no-deps --no-compile --target /app -r /python/locked.txt \
  && python3 -m compileall -q --invalidation-mode unchecked-hash /app
 
 FROM pallet/python
