@@ -36,7 +36,8 @@ func (s *Session) Generate(crate *defs.Crate) (program *llvm.Program, traps []Fa
 }
 
 // CheckTraps fails unless a file lists each trap. A line of that file begins with a function's path, without generic
-// arguments, and may go on with a reason. Without a file, no trap is allowed.
+// arguments, and may go on with a reason. To allow only one instance, the line is its whole name, as rc reports it.
+// Without a file, no trap is allowed.
 func CheckTraps(traps []Failure, file string) (err error) {
 	var list []byte
 	if file != "" {
@@ -44,14 +45,15 @@ func CheckTraps(traps []Failure, file string) (err error) {
 			return err
 		}
 	}
-	unlisted := map[string]bool{}
-	for _, trap := range traps {
-		path, _, _ := strings.Cut(trap.Name, "<")
-		unlisted[path] = true
-	}
+	listed, unlisted := map[string]bool{}, map[string]bool{}
 	for line := range strings.Lines(string(list)) {
 		if words := strings.Fields(line); len(words) > 0 {
-			delete(unlisted, words[0])
+			listed[words[0]], listed[strings.TrimSpace(line)] = true, true
+		}
+	}
+	for _, trap := range traps {
+		if path, _, _ := strings.Cut(trap.Name, "<"); !listed[path] && !listed[trap.Name] {
+			unlisted[path] = true
 		}
 	}
 	if len(unlisted) == 0 {

@@ -34,7 +34,7 @@ func TestASurveyReportsEveryFailureWithTheCommonestKindFirst(t *testing.T) {
 
 func TestABuildFailsUnlessEachTrapIsListed(t *testing.T) {
 	list := filepath.Join(t.TempDir(), "traps")
-	if err := os.WriteFile(list, []byte("# c::g\n\nc::f is never called\n"), 0o644); err != nil {
+	if err := os.WriteFile(list, []byte("# c::g\n\nc::f is never called\nc::h<u8, i8>\n"), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	for _, test := range []struct {
@@ -42,7 +42,7 @@ func TestABuildFailsUnlessEachTrapIsListed(t *testing.T) {
 		allowed    bool
 	}{
 		{"c::f<u8>", list, true}, {"c::f", "", false}, {"c::f", list + "-missing", false},
-		{"c::f2", list, false}, {"c::g", list, false},
+		{"c::f2", list, false}, {"c::g", list, false}, {"c::h<u8, i8>", list, true}, {"c::h<u8, u8>", list, false},
 	} {
 		if err := CheckTraps([]Failure{{Name: test.trap}}, test.file); (err == nil) != test.allowed {
 			t.Errorf("%s with the list %q: got %v", test.trap, test.file, err)

@@ -50,7 +50,6 @@ func (w *workspace) recordOutcome(measure, subject string, err error) error {
 	return errors.Join(err, w.record(measure, subject, outcome))
 }
 
-// buildFirst gives rc no list of traps, so everything that rustc's main reaches must compile.
 func (w *workspace) buildFirst(_, _ string) error {
 	if _, err := w.builder.Build(w.builder.Find(macroServer)); err != nil {
 		return err
@@ -61,7 +60,7 @@ func (w *workspace) buildFirst(_, _ string) error {
 	}
 	w.optimize = true
 	program := w.path("stage0", stage0.Compiler)
-	command := w.rc("build", "-o", program)
+	command := w.rc("build", "-o", program, "-traps", filepath.Join(w.module, "traps.txt"))
 	for _, argument := range append(files, "-lstdc++", "-lgcc_s", "--disable-new-dtags", "--rpath="+libraries) {
 		command = append(command, "-link", argument)
 	}
