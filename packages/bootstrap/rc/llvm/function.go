@@ -35,9 +35,11 @@ type function struct {
 const longestChain = 4
 
 func (g *Generator) newFunction(s *Symbol) *function {
-	return &function{
+	f := &function{
 		Generator: g, symbol: s, layouts: map[*types.Type]*layout.Layout{}, conditions: map[register]register{},
 	}
+	f.code, g.spare = g.spare, nil
+	return f
 }
 
 // defineFunction writes only the blocks that a jump reaches. So, as in rustc, nothing is instantiated for a branch
@@ -76,6 +78,7 @@ func (f *function) enter(block *mir.Block) {
 
 func (f *function) finish(result string, params []register) {
 	f.symbol.definition = functionText{result, list(params), string(f.slots) + string(f.code)}.define(f.symbol.Name)
+	f.spare = f.code[:0]
 }
 
 // emit writes an instruction without a result, or a label.

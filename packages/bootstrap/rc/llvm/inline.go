@@ -23,8 +23,8 @@ const (
 
 // inliner rewrites each symbol after those that it uses.
 type inliner struct {
-	symbols map[string]*rewritten // By name.
-	bodies  map[functionText]*Symbol
+	splicer
+	bodies map[functionText]*Symbol
 }
 
 // rewritten is a symbol of the new program.
@@ -39,7 +39,7 @@ type rewritten struct {
 
 // Inlined returns a program that does the same with fewer functions and calls.
 func (p *Program) Inlined() *Program {
-	in := &inliner{map[string]*rewritten{}, map[functionText]*Symbol{}}
+	in := &inliner{splicer{symbols: make(map[string]*rewritten, len(p.Symbols)), callee: renaming{}}, map[functionText]*Symbol{}}
 	for _, s := range p.Symbols {
 		in.entry(s)
 		for _, used := range s.uses {

@@ -44,9 +44,10 @@ func parseList(text string) (registers []register) {
 	return registers
 }
 
-// splicer writes one function anew.
+// splicer writes functions anew, one after another, and reuses its buffers.
 type splicer struct {
-	*inliner
+	symbols     map[string]*rewritten // By name.
+	callee      renaming
 	slots, code []byte
 	uses        []*Symbol
 	lastName    int
@@ -56,8 +57,9 @@ type splicer struct {
 type renaming map[string]string
 
 // expand inlines the calls in a function, and lists the symbols that it then uses.
-func (in *inliner) expand(t functionText) (functionText, []*Symbol) {
-	s, names := &splicer{inliner: in}, renaming{}
+func (s *splicer) expand(t functionText) (functionText, []*Symbol) {
+	s.slots, s.code, s.uses, s.lastName = s.slots[:0], s.code[:0], s.uses[:0], 0
+	names := renaming{}
 	t.params = string(s.rename(nil, t.params, names))
 	for line := range strings.Lines(t.body) {
 		if !s.inlineCall(line, names) {
@@ -65,7 +67,7 @@ func (in *inliner) expand(t functionText) (functionText, []*Symbol) {
 		}
 	}
 	t.body = string(s.slots) + string(s.code)
-	return t, s.uses
+	return t, slices.Clone(s.uses)
 }
 
 // inlineCall replaces a line by the body of the function that it calls, if it can.
@@ -81,11 +83,11 @@ func (s *splicer) inlineCall(line string, names renaming) bool {
 	if !slices.EqualFunc(params, args, func(a, b register) bool { return a.kind == b.kind }) {
 		return false // The call is through a transmuted pointer.
 	}
-	inner := renaming{}
+	clear(s.callee)
 	for i, param := range params {
-		inner[param.text[1:]] = string(s.rename(nil, args[i].text, names))
+		s.callee[param.text[1:]] = string(s.rename(nil, args[i].text, names))
 	}
-	if value := s.copyBody(callee.text.body, inner); target != "" {
+	if value := s.copyBody(callee.text.body, s.callee); target != "" {
 		names[strings.TrimSuffix(target[1:], " = ")] = value
 	}
 	return true

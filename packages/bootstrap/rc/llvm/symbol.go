@@ -35,11 +35,12 @@ type Generator struct {
 	guard     func(work func()) *syntax.Error
 	symbols   map[any]*Symbol // By *mono.Instance, *defs.Def, *mono.Memory or declaration.
 	plans     map[*mir.Body]*plan
+	spare     []byte // The buffer of the last finished function, for the next one.
 }
 
 // New returns a generator. It writes each symbol inside guard, which returns any failure.
 func New(program *mono.Program, constants mono.Constants, guard func(work func()) *syntax.Error) *Generator {
-	return &Generator{program, constants, guard, map[any]*Symbol{}, map[*mir.Body]*plan{}}
+	return &Generator{program, constants, guard, map[any]*Symbol{}, map[*mir.Body]*plan{}, nil}
 }
 
 // function returns the symbol of an instance. Its declaration needs no parameters, since each call states its types.
