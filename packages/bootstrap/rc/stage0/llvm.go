@@ -14,8 +14,8 @@ import (
 // Compiler is the ID of rustc's own program in crates.tsv.
 const Compiler = "rustc_main"
 
-// LLVMFiles compiles the wrapper into a directory. It returns the files to link into rustc, and the directory in which
-// the loader finds LLVM's library and those that it needs.
+// LLVMFiles compiles the wrapper into libllvm-wrapper.a. It returns the files to link into rustc, and the directory in
+// which the loader finds LLVM's library and those that it needs.
 func LLVMFiles(source, output string) (files []string, libraries string, _ error) {
 	printed, err := exec.Command("llvm-config", "--libdir", "--cxxflags").Output()
 	if err != nil {
@@ -34,6 +34,11 @@ func LLVMFiles(source, output string) (files []string, libraries string, _ error
 		}
 		files = append(files, object)
 	}
+	archive := rule.Rule{Output: filepath.Join(output, "libllvm-wrapper.a"), Inputs: files}
+	archive.Arguments = append([]string{"sh", "-c", `ar rcs "$0" "$@" && : >"$0.d"`, archive.Output}, files...)
+	if err := archive.Update(); err != nil {
+		return nil, "", err
+	}
 	library, err := filepath.EvalSymlinks(filepath.Join(libraries, "libLLVM.so"))
-	return append(files, library), filepath.Dir(library), err
+	return []string{archive.Output, library}, filepath.Dir(library), err
 }

@@ -24,6 +24,9 @@ import (
 // Target is the only target for which Debian's rustc has a standard library.
 const Target = "x86_64-unknown-linux-gnu"
 
+// backend is the crate whose #[link] names the wrapper around LLVM.
+const backend = "rustc_codegen_llvm"
+
 // libgcc has what our compiler_builtins lacks.
 var linkOptions = []string{"-Clink-arg=-fuse-ld=lld", "-Clink-arg=-lgcc"}
 
@@ -131,12 +134,12 @@ func (b *Builder) compile(u unit) error {
 	if u.Kind == "bin" {
 		r.Arguments = append(r.Arguments, linkOptions...)
 	}
-	if u.ID == stage0.Compiler {
+	if u.ID == stage0.Compiler || u.ID == backend {
 		files, libraries, err := stage0.LLVMFiles(b.Source, filepath.Join(b.Output, "lib"))
 		if err != nil {
 			return err
 		}
-		r.Inputs = append(r.Inputs, files...)
+		r.Inputs, r.Arguments = append(r.Inputs, files...), append(r.Arguments, "-Lnative="+filepath.Dir(files[0]))
 		for _, argument := range append(files, "-lstdc++", "-Wl,--disable-new-dtags,-rpath,"+libraries) {
 			r.Arguments = append(r.Arguments, "-Clink-arg="+argument)
 		}
