@@ -3,6 +3,8 @@
 package main
 
 import (
+	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -60,14 +62,23 @@ func (w *workspace) buildFirst(_, _ string) error {
 	}
 	w.optimize = true
 	program := w.path("stage0", stage0.Compiler)
-	command := w.rc("build", "-o", program, "-traps", filepath.Join(w.module, "traps.txt"))
+	command := w.rc("build", "-o", program+".new", "-traps", filepath.Join(w.module, "traps.txt"))
 	for _, argument := range append(files, "-lstdc++", "-lgcc_s", "--disable-new-dtags", "--rpath="+libraries) {
 		command = append(command, "-link", argument)
 	}
 	if err = runVisibly(append(command, stage0.Compiler)...); err == nil {
-		err = runVisibly(program, "-vV")
+		err = cmp.Or(replaceIfChanged(program, program+".new"), runVisibly(program, "-vV"))
 	}
 	return w.recordOutcome("first", "version", err)
+}
+
+// replaceIfChanged keeps the date of an unchanged compiler, so that what it has built stays current.
+func replaceIfChanged(path, replacement string) error {
+	before, _ := os.ReadFile(path)
+	if after, err := os.ReadFile(replacement); err == nil && bytes.Equal(before, after) {
+		return os.Remove(replacement)
+	}
+	return os.Rename(replacement, path)
 }
 
 func (w *workspace) toolchain(name string) (*stage0.Toolchain, error) {
