@@ -2,17 +2,23 @@
 
 mod commands;
 mod packages;
+mod recorded;
+
+pub use commands::{build_command, cairn};
 
 use crate::ceremony::{Answers, DEFAULT_PEOPLE};
 use crate::policy::Proposal;
 use crate::snapshot::Content;
 use cairn_core::failure::{Result, doing};
+use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use cairn_trust::directory::{Evidence, TrustFiles};
 use cairn_trust::expiry::{self, Deadline, Expiring};
+use cairn_trust::freshness::Stale;
 use cairn_trust::gate::Gate;
 use cairn_trust::people::{People, Role};
+use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -22,10 +28,16 @@ const LAST_DAYS: i64 = 2;
 /// In the order in which they are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Duty {
+    Resolve,
+    Recover,
+    Publish,
     Join,
     ProposeRoot,
     SignRoot,
     RenewKey,
+    StepBack,
+    Repair,
+    Pin,
     Record,
     Replace,
     Rebuild,
@@ -38,13 +50,25 @@ pub enum Duty {
 }
 
 impl Duty {
+    /// Whether it takes no role, so that its tasks name no people.
+    pub fn is_for_anybody(self) -> bool {
+        use Duty::{Join, Pin, Publish, Recover, Repair, Resolve, StepBack};
+        matches!(self, Resolve | Recover | Publish | Join | StepBack | Repair | Pin)
+    }
+
     /// As scripts read it.
     pub fn name(self) -> &'static str {
         match self {
+            Duty::Resolve => "resolve",
+            Duty::Recover => "recover",
+            Duty::Publish => "publish",
             Duty::Join => "join",
             Duty::ProposeRoot => "propose-root",
             Duty::SignRoot => "sign-root",
             Duty::RenewKey => "renew-key",
+            Duty::StepBack => "step-back",
+            Duty::Repair => "repair",
+            Duty::Pin => "pin",
             Duty::Record => "record",
             Duty::Replace => "replace",
             Duty::Rebuild => "rebuild",
@@ -64,8 +88,29 @@ pub struct Task {
     pub duty: Duty,
     pub text: String,
     pub package: Option<Name>,
+    pub platform: Option<Platform>,
     /// Who can do it now. If nobody, it waits for another task or for more people.
     pub people: Vec<String>,
+    /// The command, if it is the same for everybody.
+    pub command: Option<String>,
+}
+
+impl Task {
+    pub fn new(duty: Duty, text: impl Into<String>) -> Task {
+        Task { duty, text: text.into(), package: None, platform: None, people: Vec::new(), command: None }
+    }
+
+    pub fn about(subject: &Subject, duty: Duty, text: String) -> Task {
+        Task {
+            package: Some(subject.name.clone()),
+            platform: Some(subject.platform),
+            ..Task::new(duty, text)
+        }
+    }
+
+    fn is_open_to(&self, person: &str) -> bool {
+        self.duty.is_for_anybody() || self.people.iter().any(|one| one == person)
+    }
 }
 
 #[derive(Debug, Default)]
@@ -95,7 +140,7 @@ impl Agenda {
         Ok(agenda)
     }
 
-    /// What the root document needs. While it is not in force, nothing else can be signed.
+    /// What the root document needs.
     pub fn of_root(proposal: &Proposal) -> Agenda {
         let (mut agenda, now) = (Agenda::default(), proposal.now);
         let roots = active(&proposal.people, Role::Root, now);
@@ -107,29 +152,65 @@ impl Agenda {
                 if awaited.iter().any(|person| roots.contains(person)) {
                     awaited.retain(|person| roots.contains(person));
                 }
-                agenda.add(Duty::SignRoot, format!("signatures for root {}", root.version), awaited);
+                let (again, first): (Vec<_>, Vec<_>) =
+                    awaited.into_iter().partition(|id| proposal.has_signed(root, id));
+                let mut text = format!("signatures for root {}", root.version);
+                if first.is_empty() && !again.is_empty() {
+                    let owners = again.join(", ");
+                    text += &format!(
+                        " by the other key of {owners} (if it is lost, see \"Lost keys\" in docs/team.md)"
+                    );
+                }
+                agenda.add(Duty::SignRoot, text, first);
                 return agenda;
             }
             Some(root) if !is_due(root.expires) => {}
             _ if proposal.to_sign().is_err() => {
-                agenda.add(Duty::ProposeRoot, "a root for the changed trust/", roots);
+                // Proposing signs nothing. `policy sign` comes next, and shows the change.
+                let task =
+                    Task { people: roots, ..Task::new(Duty::ProposeRoot, "a root for the changed trust/") };
+                agenda.tasks.push(Task { command: Some("cairn policy propose".to_owned()), ..task });
                 return agenda;
             }
-            _ => agenda.add(Duty::ProposeRoot, "renewal of the root", roots),
+            _ => agenda.add(Duty::ProposeRoot, "renewal of the root", roots.clone()),
         }
         for person in proposal.people.iter().filter(|person| person.last_day().is_some_and(is_due)) {
-            agenda.add(Duty::RenewKey, "renewal of their key", vec![person.id.clone()]);
+            // A machine does not read status.
+            let (text, people) = match person.is_machine() {
+                true => (format!("renewal of the key of the machine {}", person.id), roots.clone()),
+                false => ("renewal of their key".to_owned(), vec![person.id.clone()]),
+            };
+            let command = Some(format!("cairn key renew {}", person.id));
+            agenda.tasks.push(Task { people, command, ..Task::new(Duty::RenewKey, text) });
         }
         agenda
     }
 
-    /// Everything, in a tree whose root is in force. `me` is the person whose `store` this is.
+    /// Everything on every platform, in a tree whose root is in force. `me` is the person whose `store` this is.
     pub fn of_tree(proposal: &Proposal, gate: &Gate, store: &Store, me: Option<&str>) -> Result<Agenda> {
         let mut agenda = Agenda { deadlines: expiry::all(gate), ..Agenda::of_root(proposal) };
-        let (tasks, finishers) = packages::tasks(gate, store, me)?;
-        agenda.tasks.extend(tasks);
-        agenda.snapshot(gate, &finishers)?;
-        agenda.tasks.sort_by_key(|task| task.duty);
+        let mut finishers = gate.judge()?.trust.people.iter().map(|person| person.id.clone()).collect();
+        for platform in Platform::ALL {
+            let side = gate.on(platform);
+            agenda.tasks.extend(packages::tasks(
+                side,
+                platform == gate.platform(),
+                store,
+                me,
+                &mut finishers,
+            )?);
+            if let Some(name) = side.unreadable() {
+                let text =
+                    format!("a repair of {name} ({} says what is wrong)", cairn(platform, "build --dry-run"));
+                agenda.add(Duty::Repair, text, Vec::new());
+            }
+        }
+        if let Err(Stale::Unreadable(why)) = gate.judge()?.snapshot() {
+            agenda.add(Duty::Repair, format!("a repair of snapshots/: {why}"), Vec::new());
+        }
+        if !agenda.has_any(Duty::StepBack) && !agenda.has_any(Duty::Repair) {
+            agenda.snapshot(gate, &finishers)?;
+        }
         Ok(agenda)
     }
 
@@ -138,7 +219,8 @@ impl Agenda {
     fn snapshot(&mut self, gate: &Gate, finishers: &BTreeSet<String>) -> Result<()> {
         let judge = gate.judge()?;
         let existing = Content::of(gate, &judge.named)?.signed_as(judge);
-        let has_never_had_packages = gate.subjects().is_empty() && judge.recent.is_empty();
+        let has_never_had_packages =
+            gate.platforms().all(|gate| gate.subjects().is_empty()) && judge.recent.is_empty();
         if has_never_had_packages || existing.is_some_and(|one| one.is_complete) {
             return Ok(());
         }
@@ -161,8 +243,12 @@ impl Agenda {
         Ok(())
     }
 
+    pub fn has_any(&self, duty: Duty) -> bool {
+        self.tasks.iter().any(|task| task.duty == duty)
+    }
+
     fn add(&mut self, duty: Duty, text: impl Into<String>, people: Vec<String>) {
-        self.tasks.push(Task { duty, text: text.into(), package: None, people });
+        self.tasks.push(Task { people, ..Task::new(duty, text) });
     }
 }
 

@@ -229,20 +229,23 @@ impl Proposal {
     /// one key may have lost the other, and is asked for it only if the rest are too few.
     pub fn awaited(&self, root: &Root) -> Vec<String> {
         let (signed, mut awaited) = (self.signers(root), BTreeSet::new());
-        let has_signed =
-            |id: &str| signed.keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == id);
         let rules = self.accepted.iter().chain([root]);
         for rule in rules.filter(|rule| !self.is_pending() || !roots::has_threshold(rule, &signed)) {
             let absent =
                 rule.people.iter().filter(|(_, keys)| !keys.iter().any(|key| signed.contains_key(key)));
             let (again, first): (Vec<_>, Vec<_>) =
-                absent.map(|(id, _)| id.clone()).partition(|id| has_signed(id));
+                absent.map(|(id, _)| id.clone()).partition(|id| self.has_signed(root, id));
             awaited.extend(first);
             if ((rule.people.len() - again.len()) as i64) < rule.threshold {
                 awaited.extend(again);
             }
         }
         awaited.into_iter().collect()
+    }
+
+    /// Whether any key of the person has signed the document.
+    pub(crate) fn has_signed(&self, root: &Root, person: &str) -> bool {
+        self.signers(root).keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == person)
     }
 
     fn signatures(&self, root: &Root) -> Option<Found> {

@@ -5,11 +5,13 @@ mod impact;
 mod receive;
 mod review;
 mod site;
+mod status;
 mod verifier;
 
 pub use impact::Impact;
 pub use review::inputs_line;
 pub use site::SiteOptions;
+pub use status::{Overview, StatusOptions};
 pub use verifier::{Judged, Verifier};
 
 use crate::{BuildOptions, Workspace};

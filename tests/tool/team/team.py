@@ -109,6 +109,7 @@ class Team:
         (WORLD / who).mkdir(parents=True, exist_ok=True)
         environment = {"PATH": f"{WORK}/bin:{os.environ['PATH']}", "HOME": str(WORK / who), "EMAIL": "a@example.org"}
         environment |= {"CAIRN_HOME": str(WORLD / f"{who}.store"), "GIT_AUTHOR_NAME": who, "GIT_COMMITTER_NAME": who}
+        environment["DOCKER_HOST"] = f"unix://{WORK}/no-docker"
         if not real_time:
             environment |= shifted_clock(self.day - DAYS_AGO)
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
@@ -135,7 +136,7 @@ class Team:
         """Types what `cairn status` prints until it prints nothing. Gives whether there was anything."""
         self.pull(who)
         for rounds in range(6):
-            lines = re.findall(r"^  (cairn .*)", self.run(who, f"cairn status --as {who}"), re.MULTILINE)
+            lines = re.findall(r"^  ((?:cairn|git) .*)", self.run(who, f"cairn status --as {who}"), re.MULTILINE)
             if not lines:
                 return rounds > 0
             for line in lines:

@@ -1,13 +1,15 @@
 //! What each package lacks.
 
+use super::recorded::Recorded;
 use super::{Duty, Task, active};
 use crate::impact::built_here;
+use crate::reviews::{Comparison, Release};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use cairn_trust::directory::Found;
-use cairn_trust::gate::Gate;
+use cairn_trust::gate::{Accept, Gate};
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::people::{KeyKind, Role};
 use cairn_trust::quorum::{self, Question, Reason, Signed, Tally};
@@ -29,20 +31,34 @@ fn need(duty: Duty, text: impl Into<String>, people: Vec<String>, missing: u32) 
     Need { duty, text: text.into(), people, missing }
 }
 
-/// The tasks, and the people who can each supply all that the images outside the snapshot still lack.
-pub fn tasks(gate: &Gate, store: &Store, me: Option<&str>) -> Result<(Vec<Task>, BTreeSet<String>)> {
+/// The tasks on the gate's platform. Keeps those `finishers` who can each supply all that the images outside the
+/// snapshot still lack. `is_asked_for` says whether this is the platform on the command line.
+pub fn tasks(
+    gate: &Gate,
+    is_asked_for: bool,
+    store: &Store,
+    me: Option<&str>,
+    finishers: &mut BTreeSet<String>,
+) -> Result<Vec<Task>> {
     let judge = gate.judge()?;
-    let mut finishers: BTreeSet<String> = judge.trust.people.iter().map(|person| person.id.clone()).collect();
     let (mut tasks, mut outdated) = (Vec::new(), BTreeSet::<&Name>::new());
-    for subject in gate.subjects() {
+    for subject in gate.subjects().iter().filter(|subject| is_asked_for || is_wanted(gate, judge, subject)) {
         let found = judge
             .trust
             .signatures(&subject.name, &subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))?;
         let package = Package { judge, subject, found: &found, built: built_here(store, subject) };
         let is_outdated = package.is_outdated() || subject.needs.keys().any(|input| outdated.contains(input));
-        let needs = match subject.image {
-            Some(image) if !is_outdated => package.needs(gate, image, me),
+        let needs = match (package.step_back(is_outdated), subject.image) {
+            (Some(number), _) => {
+                let text = format!("undoing a step back to snapshot {number}");
+                vec![need(Duty::StepBack, text, Vec::new(), 1)]
+            }
+            // It can be neither built nor voted for until it is pinned again.
+            _ if gate.pins(&subject.name).iter().any(|pin| pin.permit(Accept::Unvouched).is_err()) => {
+                Vec::new()
+            }
+            (None, Some(image)) if !is_outdated => package.needs(gate, image, me),
             _ => {
                 outdated.insert(&subject.name);
                 vec![need(Duty::Record, "new digests", package.active(Role::Maintainer), u32::MAX)]
@@ -53,10 +69,19 @@ pub fn tasks(gate: &Gate, store: &Store, me: Option<&str>) -> Result<(Vec<Task>,
             if is_new && matches!(duty, Duty::Record | Duty::Propose | Duty::Review | Duty::Vote) {
                 finishers.retain(|person| missing == 1 && people.contains(person));
             }
-            tasks.push(Task { duty, text, package: Some(subject.name.clone()), people });
+            tasks.push(Task { people, ..Task::about(subject, duty, text) });
         }
     }
-    Ok((tasks, finishers))
+    Ok(tasks)
+}
+
+/// A package that has only ever been released for the other platform is left out on purpose, unless an image needs it.
+fn is_wanted(gate: &Gate, judge: &Judge, subject: &Subject) -> bool {
+    let was_released = |platform| !Release::all(judge, &Subject { platform, ..subject.clone() }).is_empty();
+    subject.image.is_some()
+        || was_released(subject.platform)
+        || !was_released(subject.platform.other())
+        || gate.recorded().keys().any(|name| gate.subject(name).is_none())
 }
 
 struct Package<'a> {
@@ -81,23 +106,47 @@ impl Package<'_> {
             == self.listed()
     }
 
-    /// Whether the definition has changed and `digests/` seems not to have followed.
     fn is_outdated(&self) -> bool {
-        let Subject { image, definition, .. } = *self.subject;
-        let was_listed =
-            self.listed().is_some_and(|entry| Some(entry.image) == image && entry.definition != definition);
-        let was_withdrawn = self
-            .judge
-            .named
-            .iter()
-            .any(|named| named.withdrawn_image() == image && named.definition != definition);
-        (was_listed || was_withdrawn) && self.found.signed.is_empty() && self.built != image
+        let Subject { image: Some(image), definition, .. } = *self.subject else { return true };
+        if self.is_listed() && self.built.is_none_or(|built| built == image) {
+            return false;
+        }
+        let released =
+            Release::all(self.judge, self.subject).into_iter().map(|one| (one.definition, one.image));
+        let withdrawn =
+            self.judge.named.iter().filter_map(|one| Some((one.definition, one.withdrawn_image()?)));
+        let pairs: Vec<(Digest, Digest)> = released.chain(withdrawn).collect();
+        let needed = self.judge.trust.policy.group(self.subject.name.group()).reproducers as usize;
+        let recorded = Recorded {
+            built_equal: self.built.map(|built| built == image),
+            is_claimed: pairs.contains(&(definition, image)) || self.voters(image) > 0,
+            is_mismatched: pairs.iter().any(|pair| (pair.0 == definition) != (pair.1 == image)),
+            is_outvoted: self
+                .built
+                .is_some_and(|built| self.voters(built) >= needed.max(self.voters(image) + 1)),
+        };
+        recorded.is_outdated()
+    }
+
+    /// How many people say that the definition gave them this image.
+    fn voters(&self, image: Digest) -> usize {
+        let question = self.subject.question(image, self.judge.now);
+        quorum::shortfall(&question, &self.found.signed, self.judge.trust.rules()).1.votes.len()
+    }
+
+    /// The snapshot that it returns to. An outdated digest says nothing about that.
+    fn step_back(&self, is_outdated: bool) -> Option<i64> {
+        if self.is_listed() {
+            return None;
+        }
+        let image = if is_outdated { None } else { self.subject.image };
+        Comparison::of(self.judge, &Subject { image, ..self.subject.clone() }).step_back
     }
 
     fn needs(&self, gate: &Gate, image: Digest, me: Option<&str>) -> Vec<Need> {
         let trust = &self.judge.trust;
         let verdict = gate.verdict(&self.subject.name);
-        if self.judge.named.iter().any(|named| named.withdrawn_image() == Some(image)) {
+        if self.judge.withdrawal(image).is_some() {
             return vec![need(
                 Duty::Replace,
                 "a fix or removal of what was withdrawn",
@@ -116,10 +165,11 @@ impl Package<'_> {
         {
             needs.extend(self.own_difference(&question, me));
         }
+        // A dispute follows the image to later definitions.
         if verdict.status() == Status::Disputed
-            && quorum::disputed(&question, &self.found.signed, trust.rules()).is_some()
+            && let Some((disputed, _)) = self.judge.disputed(&question).unwrap_or_default().first()
         {
-            needs.push(self.settlement(&question));
+            needs.push(self.settlement(disputed));
             return needs;
         }
         // Asked for a later day, so that votes are renewed before they expire.
@@ -147,12 +197,13 @@ impl Package<'_> {
 
     fn settlement(&self, question: &Question) -> Need {
         let trust = &self.judge.trust;
-        let open = quorum::open(question, &self.found.signed, trust.rules());
+        let found = trust.signatures(&question.name, &question.definition).unwrap_or_default();
+        let open = quorum::open(question, &found.signed, trust.rules());
         let mut roots = self.active(Role::Root);
         if open.is_empty() {
             return need(Duty::Replace, "the digest that the roots settled on", roots, 1);
         }
-        for signed in &self.found.signed {
+        for signed in &found.signed {
             if let Statement::Settlement(said) = &signed.statement
                 && let Some((person, key)) = trust.people.owner(&signed.fingerprint)
                 && key.covers(&signed.digest)

@@ -12,6 +12,12 @@ pub struct Status {
     /// Whose commands to show [default: the person whose key is here, or everybody]
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
     pub person: Option<String>,
+    /// A site or registry that must be up to date. Can be repeated [default: the policy's repository]
+    #[arg(long, value_name = "PLACE")]
+    pub from: Vec<String>,
+    /// Do not contact the site, or the publishers of pinned images
+    #[arg(long, conflicts_with = "from")]
+    pub offline: bool,
     #[command(flatten)]
     pub clone: CloneArgs,
 }

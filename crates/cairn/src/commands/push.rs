@@ -5,6 +5,7 @@ use crate::output::Output;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::store::Store;
 use cairn_publish::outgoing::Selection;
+use cairn_publish::receipt::{Receipt, Route};
 use cairn_publish::repository::Repository;
 use cairn_trust::destination;
 use cairn_trust::directory::Evidence;
@@ -21,8 +22,17 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
     let selection = workspace.outgoing(&gate, &args.packages.names)?;
     // Without names, whatever passes the gate is pushed, provided that something does.
     let needs_all = !args.packages.names.is_empty() || selection.outgoing.is_empty();
+    let conclude = |is_complete: bool| {
+        registry.update_evidence(store, &gate, &output)?;
+        // Status repeats only a push of the whole tree.
+        if gate.judge().is_err() || !args.packages.names.is_empty() {
+            return Ok(());
+        }
+        let route = if args.flat { Route::PushFlat } else { Route::Push };
+        Receipt::write_for(route, store, workspace.root()?, &gate, &registry.text(), is_complete)
+    };
     // Even if no image goes out, users of this registry must hear of a dispute or a withdrawal.
-    let tell_users = |why: Failure| match registry.update_evidence(store, &gate, &output) {
+    let tell_users = |why: Failure| match conclude(false) {
         Ok(()) => why,
         Err(other) => why.cause(other.line()),
     };
@@ -37,7 +47,7 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
         let is_urgent = gate.judge().is_ok_and(|judge| destination::lacks_bad_news(&published, judge));
         return Err(if is_urgent { tell_users(why) } else { why });
     }
-    registry.update_evidence(store, &gate, &output)?;
+    conclude(!selection.missing.iter().any(|name| gate.verdict(name).is_trusted()))?;
     workspace.warn_of_expiry(&gate);
     Ok(())
 }
