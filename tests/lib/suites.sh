@@ -4,7 +4,7 @@
 # Every suite, in the order in which they start: security first, and long suites before short ones.
 all_suites() {
     local start
-    for start in lint tool/{unit,team,gate} tool interop/{hostile,trust} interop images bootstrap; do
+    for start in lint tool/{unit,team,gate,model} tool interop/{hostile,trust} interop images bootstrap; do
         [ ! -d "tests/$start" ] || find "tests/$start" -name run -type f | LC_ALL=C sort
     done | sed 's|^tests/||; s|/run$||' | awk '!seen[$0]++'
 }

@@ -62,13 +62,12 @@ class World:
             self.define(TOP, "1")
             self.cairn("ada", "build", "--update")
 
-    def attempt(self, who: str, *words: object, kill_after: float = 0) -> subprocess.CompletedProcess[str]:
+    def attempt(self, who: str, *words: object) -> subprocess.CompletedProcess[str]:
         """Runs cairn `self.days` from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
         clock = {}
         if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
             clock = shifted_clock(self.days)
-        killer = ["timeout", "--signal=KILL", f"{kill_after:.4f}"] if kill_after else []
-        return run(*killer, CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
+        return run(CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
 
     def cairn(self, who: str, *words: object, status: int = 0) -> str:
         """Both output streams of a command that must end with `status`."""
