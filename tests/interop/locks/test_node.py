@@ -146,7 +146,8 @@ class Yarn(Node):
     def test_yarn_1(self) -> None:
         self.offer_tool("yarn", "1.22.22")
         self.environment |= {"YARN_REGISTRY": self.public.url, "YARN_DISABLE_SELF_UPDATE_CHECK": "true"}
-        self.install_natively("node", TOOLS / "yarn-1.22.22/bin/yarn.js")
+        # For root, the default cache is outside HOME, and would hold the local archive of an earlier run.
+        self.install_natively("node", TOOLS / "yarn-1.22.22/bin/yarn.js", "--cache-folder", self.root / "cache")
         self.compare()
 
     def test_yarn_4_after_the_printed_remedies(self) -> None:
