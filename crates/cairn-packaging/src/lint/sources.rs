@@ -54,7 +54,7 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let (listed, removed) = (list(package)?, deletions::patterns(&package.recipe));
     let mut idle: BTreeSet<usize> = listed.iter().map(|line| line.number).collect();
     let place = package.path_of(OPAQUE);
-    let is_list = is_list(package);
+    let (is_list, mut general) = (is_list(package), BTreeSet::new());
     for (checksum, source) in &package.needs.sources {
         let Some(found) = sources.files(package, store, checksum, &source.url)? else { continue };
         let member = is_list.then(|| member_name(&source.url)).flatten();
@@ -62,8 +62,12 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
             Some(member) => listed.iter().filter_map(|line| line.below(member)).collect(),
             None => listed.clone(),
         };
-        let review = review(&found, &removed, &lines)
-            .map_err(|bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name)))?;
+        let bad = |bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name));
+        // Released trees explain a path once for all members of a list. That still passes, with warnings.
+        let lenient = review(&found, &removed, &[&listed[..], &lines].concat()).map_err(bad)?;
+        general.extend(listed.iter().map(|line| line.number).filter(|number| !lenient.idle.contains(number)));
+        let is_warning = lenient.unexplained.is_empty();
+        let review = review(&found, &removed, &lines).map_err(bad)?;
         sources.data += review.data;
         for line in lines.iter().filter(|line| !review.idle.contains(&line.number)) {
             idle.remove(&line.number);
@@ -76,11 +80,12 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
                 }
                 None => (path, what),
             };
-            finding(
+            let finding = finding(
                 place.clone(),
                 format!("{path}: {what}: neither deleted before use nor explained"),
                 format!("delete it before the build with `rm -r`, or add the line `{path}  REASON` here"),
-            )
+            );
+            Finding { is_warning, ..finding }
         }));
     }
     // A source that was not seen may have what a line is about.
@@ -92,7 +97,8 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
         };
         sources.findings.extend(idle.into_iter().map(|number| {
             let message = "this line matches no file of the sources".to_owned();
-            finding(format!("{place}:{number}"), message, hint.to_owned())
+            let finding = finding(format!("{place}:{number}"), message, hint.to_owned());
+            Finding { is_warning: general.contains(&number), ..finding }
         }));
     }
     sources.findings.extend(missing_fixes(package, store));
