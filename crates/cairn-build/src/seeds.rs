@@ -5,6 +5,8 @@
 //! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
 //! tree or in a source archive with a stated hash.
 
+pub mod generated;
+
 use crate::emulator;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};

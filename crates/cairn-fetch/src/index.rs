@@ -43,8 +43,8 @@ pub struct File {
     pub digest: Digest,
     /// Without directory.
     pub name: String,
-    /// Whether Debian keeps upstream's signature for it.
-    pub is_signed: bool,
+    /// The hash of upstream's signature, `NAME.asc`, if Debian keeps one.
+    pub signature: Option<Digest>,
 }
 
 impl Listed {
@@ -177,11 +177,15 @@ fn paragraph(text: &str, date: u64) -> Option<Listed> {
     let plain = |text: &str| {
         text.bytes().all(|c| c.is_ascii_alphanumeric() || b"+-._~:/".contains(&c)).then(|| text.to_owned())
     };
+    let signature = |ending: String| {
+        let mut lines = text.lines().filter(|line| line.ends_with(&ending));
+        lines.find_map(|line| Digest::from_hex(line.split_whitespace().next()?).ok())
+    };
     let file = |hash, name| {
         Some(File {
             digest: Digest::from_hex(hash).ok()?,
             name: plain(name)?,
-            is_signed: text.contains(&format!(" {name}.asc")),
+            signature: signature(format!(" {name}.asc")),
         })
     };
     let binary = field(text, "Filename").and_then(|path| path.rsplit_once('/'));

@@ -26,9 +26,11 @@ pub mod new;
 pub mod opaque;
 pub mod opaque_list;
 mod packager;
+pub mod provenance;
 pub mod review;
 pub mod scan;
 pub mod update;
+mod variant;
 mod version;
 
 pub use packager::Packager;

@@ -1,14 +1,15 @@
 //! What a package does not do as the others do.
 //!
-//! Six parts: the definition and its test ([`definition`]), archives that it shares with other
+//! Seven parts: the definition and its test ([`definition`]), archives that it shares with other
 //! definitions ([`shared_archives`]), what nobody can read
 //! in its sources ([`sources`]), what does not belong into its image ([`image`]),
-//! whether images that were copied together fit ([`assembly`]), and,
+//! whether images that were copied together fit ([`assembly`]), sources without [`records`], and,
 //! only if asked, dependencies that it builds without ([`unneeded`]).
 
 pub mod assembly;
 pub mod definition;
 pub mod image;
+pub mod records;
 pub mod shared_archives;
 pub mod sources;
 pub mod unneeded;
@@ -33,7 +34,8 @@ pub struct Finding {
 }
 
 /// Rules that are newer than a released version. A tree that passed then must still pass, so these only warn.
-const WARNINGS: [&str; 5] = ["library", "loader", "overwrite", "second-place", "shared-archive"];
+const WARNINGS: [&str; 7] =
+    ["generated", "library", "loader", "origin", "overwrite", "second-place", "shared-archive"];
 
 impl Finding {
     /// One about a whole file.

@@ -26,6 +26,12 @@ pub struct ShellEnd {
     pub status: Status,
 }
 
+impl ShellEnd {
+    pub fn succeeded(&self) -> bool {
+        self.status == Status::Exit(0)
+    }
+}
+
 /// What a program in a shell reads and writes.
 #[derive(Debug)]
 pub enum Streams {

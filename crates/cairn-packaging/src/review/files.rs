@@ -3,6 +3,7 @@
 use super::history::{earlier, sources_of};
 use super::listing::{Listed, Listing};
 use super::{Review, compare, sources};
+use crate::provenance;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::Package;
@@ -22,13 +23,17 @@ pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result
     if !new.sources.iter().eq(package.needs.sources.keys()) {
         return Err(changed_meanwhile(&recipe));
     }
-    let Some(old_recipe) = old.recipe else { return sources::show(out, None, &package.needs.sources) };
+    let Some(old_recipe) = old.recipe else {
+        sources::show(out, None, &package.needs.sources)?;
+        return provenance::show::records(out, package, &[]);
+    };
     if old.sources == new.sources {
         return Ok(());
     }
     let mut addresses = sources_of(package, &earlier(out.root, &recipe, old_recipe).unwrap_or_default());
     let before = old.sources.iter().map(|hash| (*hash, addresses.remove(hash))).collect();
-    sources::show(out, Some(&before), &package.needs.sources)
+    sources::show(out, Some(&before), &package.needs.sources)?;
+    provenance::show::records(out, package, &Vec::from_iter(before.into_keys()))
 }
 
 fn show_entry(out: &Review<'_>, path: &str, was: Option<Listed>, is: Option<Listed>) -> Result<()> {

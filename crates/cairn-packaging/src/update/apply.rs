@@ -4,6 +4,8 @@ use super::Proposal;
 use super::commit::{self, Builder};
 use super::plan::{Plan, plan};
 use crate::Packager;
+use crate::provenance::record;
+use cairn_build::Engine;
 use cairn_core::failure::{Result, doing};
 use cairn_core::parallel;
 use cairn_core::tree::Tree;
@@ -15,11 +17,12 @@ pub enum Mode<'a> {
     Commit(Box<Builder<'a>>),
 }
 
-/// Calls `outcome` for each proposal that was carried out or has failed.
+/// Calls `outcome` for each proposal that was carried out or has failed. `engine` checks generated files.
 pub fn all(
     packager: &Packager<'_>,
     proposals: &[Proposal],
     mode: &Mode<'_>,
+    engine: &dyn Fn() -> Result<Engine>,
     mut outcome: impl FnMut(&Proposal, Result<Plan>),
 ) -> Result<()> {
     let mut proposals: Vec<&Proposal> = proposals.iter().collect();
@@ -37,7 +40,7 @@ pub fn all(
     let mut changed = None;
     for proposal in proposals {
         let packager = Packager { tree: changed.as_ref().unwrap_or(packager.tree), ..*packager };
-        let Some(result) = one(&packager, proposal, mode).transpose() else { continue };
+        let Some(result) = one(&packager, proposal, mode, engine).transpose() else { continue };
         if result.is_ok() && !matches!(mode, Mode::Show) {
             changed =
                 Some(Tree::load(&packager.root.join("packages")).map_err(doing("read the changed tree"))?);
@@ -47,8 +50,13 @@ pub fn all(
     Ok(())
 }
 
-fn one(packager: &Packager<'_>, proposal: &Proposal, mode: &Mode<'_>) -> Result<Option<Plan>> {
-    let plan = plan(packager, proposal, matches!(mode, Mode::Show))?;
+fn one(
+    packager: &Packager<'_>,
+    proposal: &Proposal,
+    mode: &Mode<'_>,
+    engine: &dyn Fn() -> Result<Engine>,
+) -> Result<Option<Plan>> {
+    let mut plan = plan(packager, proposal, matches!(mode, Mode::Show))?;
     let Some(edit) = plan.edits.first() else { return Ok(None) };
     if matches!(mode, Mode::Show) {
         return Ok(Some(plan));
@@ -59,6 +67,7 @@ fn one(packager: &Packager<'_>, proposal: &Proposal, mode: &Mode<'_>) -> Result<
         packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
     });
     downloads.into_iter().collect::<Result<()>>()?;
+    record::extend(packager, engine, &mut plan, matches!(mode, Mode::Commit(_)) && !proposal.is_fix);
     match mode {
         Mode::Commit(builder) => builder.commit(packager, proposal, &plan)?,
         _ => commit::write(packager.root, &plan.files)?,

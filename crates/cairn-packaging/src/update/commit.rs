@@ -33,7 +33,7 @@ pub struct Builder<'a> {
 /// Fails if a commit would not be possible after hours of building, or would not hold what was built.
 pub fn require_clean(root: &Path) -> Result<()> {
     let changed = Git::Clone(root)
-        .text(&["status", "--porcelain", "--", "packages", "digests", "mirrors.tsv"])
+        .text(&["status", "--porcelain", "--", "packages", "digests", "mirrors.tsv", "provenance"])
         .map_err(|error| Failure::from(error).suggest("update --write    # without git"))?;
     if !changed.is_empty() {
         return Err(Failure::failed("the tree has uncommitted changes")
@@ -51,7 +51,7 @@ pub(super) fn affected(tree: &Tree, changed: BTreeSet<Name>) -> Result<BTreeSet<
 }
 
 /// Writes files by their paths below `root`.
-pub(super) fn write(root: &Path, files: &BTreeMap<String, String>) -> Result<()> {
+pub(crate) fn write(root: &Path, files: &BTreeMap<String, String>) -> Result<()> {
     files.iter().try_for_each(|(path, text)| write_whole(&root.join(path), text.as_bytes()))
 }
 

@@ -27,8 +27,8 @@ pub struct Plan {
     pub edits: Vec<Edit>,
     pub remarks: Vec<String>,
     /// New contents, by path in the tree.
-    pub(super) files: BTreeMap<String, String>,
-    pub(super) replacements: Vec<Replacement>,
+    pub(crate) files: BTreeMap<String, String>,
+    pub(crate) replacements: Vec<Replacement>,
 }
 
 /// The change to one definition.
@@ -40,7 +40,7 @@ pub struct Edit {
     pub text: String,
 }
 
-pub(super) struct Replacement {
+pub(crate) struct Replacement {
     pub old: Digest,
     pub new: Download,
     /// Its lines for `mirrors.tsv`.
@@ -202,7 +202,7 @@ impl Planner<'_> {
         let is_named_repacked = index::upstream(&upload.version) != upload.release();
         let seems_repacked =
             with_compression(old_pool, &path) != old_pool || mirrors.repacked.contains_key(&old.checksum);
-        let is_upstreams = !is_named_repacked && (file.is_signed || !seems_repacked);
+        let is_upstreams = !is_named_repacked && (file.signature.is_some() || !seems_repacked);
         if is_upstreams {
             let sites = mirrors.locations(&old.checksum).filter(|place| {
                 place.starts_with("http") && snapshot::split(place).is_none() && place.contains(&values[0].0)

@@ -40,6 +40,9 @@ pub struct Outputs {
 pub struct Seeds {
     /// A package, or the directory of an application
     pub name: String,
+    /// List the generated and copied build files that remain unchecked instead
+    #[arg(long)]
+    pub generated: bool,
     #[command(flatten)]
     pub dockerfile: Dockerfile,
 }

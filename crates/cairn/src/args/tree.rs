@@ -91,6 +91,17 @@ pub struct Update {
     /// Only add the missing snapshot of each Debian source to mirrors.tsv
     #[arg(long, conflicts_with_all = ["write", "commit", "fixes", "to", "lock"])]
     pub mirrors: bool,
+    /// Only record where each source comes from, and check its generated files (docs/provenance.md)
+    #[arg(long, value_name = "KIND", value_parser = ["all", "origins", "generated"])]
+    #[arg(num_args = 0..=1, require_equals = true, default_missing_value = "all")]
+    #[arg(conflicts_with_all = ["write", "commit", "fixes", "to", "lock", "mirrors"])]
+    pub records: Option<String>,
+    /// With --records: also check the sources that have a record
+    #[arg(long, requires = "records")]
+    pub again: bool,
+    /// With --records: where files differ, rebuild the package from regenerated ones and compare the images
+    #[arg(long, requires = "records")]
+    pub rebuild: bool,
     /// Only newer releases and patches of the branches in use
     #[arg(long)]
     pub fixes: bool,

@@ -6,6 +6,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
+use cairn_packaging::lint::records::Recorded;
 use cairn_packaging::lint::shared_archives::SharedArchives;
 use cairn_packaging::lint::{Finding, assembly, definition, image, second_places, sources, unneeded};
 use cairn_workspace::BuildOptions;
@@ -27,6 +28,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
     let (mut problems, mut warnings, mut unseen, mut unbuilt) = (0, 0, Vec::new(), Vec::new());
     let archives = SharedArchives::new(tree);
     let mirrors = workspace.mirrors()?;
+    let recorded = Recorded::read(workspace.root()?)?;
     let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
     sources::scan_all(&packages, &engine.store, |total| {
         let meter = Meter::new(output, "Scanned", total);
@@ -50,6 +52,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
             .into_iter()
             .chain(archives.lint(package))
             .chain(second_places(package, &mirrors))
+            .chain(recorded.lint(package)?)
             .chain(sources.findings);
         for finding in found.chain(image.unwrap_or_default()) {
             if finding.is_warning {

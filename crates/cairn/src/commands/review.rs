@@ -6,6 +6,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::graph::definition_list;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Package};
+use cairn_packaging::provenance;
 use cairn_packaging::review::history::History;
 use cairn_packaging::review::{Review, definition, files, sources};
 use cairn_sign::reviews::{self, Change, Shown};
@@ -138,6 +139,7 @@ impl Reading<'_> {
         out.heading(&format!("changes of the definition since {base}"));
         out.text(history.changes(&base)?);
         let old = history.sources(&base).into_iter().map(|(hash, source)| (hash, Some(source))).collect();
-        sources::show(out, Some(&old), &package.needs.sources)
+        sources::show(out, Some(&old), &package.needs.sources)?;
+        provenance::show::records(out, package, &Vec::from_iter(old.into_keys()))
     }
 }

@@ -2,10 +2,12 @@
 
 use crate::args::Seeds;
 use crate::output::{Output, count, print_json};
+use cairn_build::seeds::generated::Records;
 use cairn_build::seeds::{Below, Opaque, below, sum};
-use cairn_core::failure::Result;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::platform::Platform;
+use cairn_core::text::visible_line;
 use cairn_workspace::Workspace;
 
 pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
@@ -16,6 +18,17 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         below.add_cross(tree, &workspace.on(Platform::Amd64).tree().cloned().unwrap_or_default())?;
     }
     let Below { found, definitions } = workspace.seeds_through_pins(below)?;
+    let records = if workspace.application().is_none() { Records::open(workspace.root()?)? } else { None };
+    let packages = definitions.keys().filter_map(|name| tree.packages.get(name));
+    let unchecked = records.map(|records| records.unchecked(packages)).transpose()?;
+    if args.generated {
+        let no_records =
+            || Failure::usage("--generated is for packages in a tree with the directory provenance");
+        for (archive, lines) in unchecked.ok_or_else(no_records)? {
+            lines.iter().for_each(|line| show_unchecked(&archive, line, output));
+        }
+        return Ok(());
+    }
     found.iter().for_each(|opaque| show(opaque, output));
     if !output.json {
         println!("{}", sum(&found));
@@ -25,7 +38,19 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         "(from {} and {sources}; pictures and fonts are not counted)",
         count(definitions.len(), "definition")
     ));
+    if let Some(unchecked) = unchecked.filter(|unchecked| !unchecked.is_empty()) {
+        let archives = count(unchecked.len(), "archive");
+        output.note(&format!("Some build files of {archives} remain unchecked; --generated lists them."));
+    }
     Ok(())
+}
+
+fn show_unchecked(archive: &str, line: &str, output: Output) {
+    if output.json {
+        print_json(&Value::object([("archive", Value::from(archive)), ("text", line.into())]));
+    } else {
+        println!("{}", visible_line(format!("{archive}: {line}")));
+    }
 }
 
 fn show(opaque: &Opaque, output: Output) {

@@ -7,6 +7,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::text::visible_line;
 use cairn_core::tree::{Name, Package};
+use cairn_packaging::provenance::record;
 use cairn_packaging::update::apply::{self, Mode};
 use cairn_packaging::update::check::{self, Options, Survey};
 use cairn_packaging::update::commit::{Builder, require_clean};
@@ -41,6 +42,9 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
     if args.mirrors {
         return complete_mirrors(&packager, &packages, output);
     }
+    if args.records.is_some() {
+        return complete_records(workspace, &packages, args, output);
+    }
     let watch = |engine: &mut Engine| workspace.watch(engine);
     let mode = if args.commit {
         require_clean(workspace.root()?)?;
@@ -56,7 +60,7 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
         (Some(version), [package]) => check::named(&packager, package, args.source.as_deref(), version)?,
         (Some(_), _) => return Err(Failure::usage("--to is for one package")),
     };
-    let (done, failed) = carry_out(&packager, &survey, &mode, output)?;
+    let (done, failed) = carry_out(workspace, &survey, &mode, output)?;
     let outcome = format!(
         "{}{}",
         count(done, "update"),
@@ -76,13 +80,14 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
 
 /// Prints all results. Returns the numbers of changed definitions and of failures.
 fn carry_out(
-    packager: &Packager<'_>,
+    workspace: &Workspace,
     survey: &Survey,
     mode: &Mode<'_>,
     output: Output,
 ) -> Result<(usize, usize)> {
     let (mut shown, mut failed) = (BTreeSet::new(), 0);
-    apply::all(packager, &survey.proposals, mode, |proposal, result| match result {
+    let engine = || workspace.engine(&BuildOptions::ONLINE);
+    apply::all(&workspace.packager()?, &survey.proposals, mode, &engine, |proposal, result| match result {
         Ok(plan) => {
             for edit in plan.edits.iter().filter(|edit| shown.insert((edit.package.clone(), edit.to.clone())))
             {
@@ -114,6 +119,26 @@ fn carry_out(
         Mode::Commit(_) => "Next: git log, then cairn lint",
     });
     Ok((shown.len(), failed))
+}
+
+fn complete_records(
+    workspace: &Workspace,
+    packages: &[&Package],
+    args: &Update,
+    output: Output,
+) -> Result<()> {
+    let wants = |kind| args.records.as_deref().is_some_and(|given| given == "all" || given == kind);
+    let options = record::Options {
+        origins: wants("origins"),
+        generated: wants("generated"),
+        again: args.again,
+        rebuild: args.rebuild,
+    };
+    let engine = workspace.engine(&BuildOptions::ONLINE)?;
+    record::complete(&workspace.packager()?, &engine, packages, options, &|package, message| {
+        let event = json!({"event": "record", "package": package, "message": message});
+        output.result(&format!("{package}: {}", visible_line(message)), event);
+    })
 }
 
 fn complete_mirrors(packager: &Packager<'_>, packages: &[&Package], output: Output) -> Result<()> {

@@ -1,0 +1,204 @@
+//! What the check of an archive's generated and copied build files found. Fields are separated by tabs.
+//!
+//! ```text
+//! provenance/generated/SHA256.tsv
+//!     files                COUNT  ARCHIVE
+//!     regenerated, copied  COUNT  GENERATOR            equal to the shipped files
+//!     own                  PATHS  REASON               not copies, so ordinary source
+//!     unchecked            PATHS  REASON
+//!     differs              PATHS  SIZE  DIFFERENCE     DIFFERENCE is the SHA-256 of the diff
+//!     rebuilt              PATHS  IMAGES               replacing these files did not change the images
+//!
+//! provenance/accepted.tsv
+//!     DIFFERENCE  WHO  REASON
+//! ```
+
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::plan::{Registry, SourceUrl};
+use cairn_core::text::{count, without_mark};
+use cairn_core::tree::{Name, Package, read_text};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+
+/// A tree without this directory keeps no records, and is not asked for any.
+pub const DIRECTORY: &str = "provenance";
+const ACCEPTED: &str = "provenance/accepted.tsv";
+
+pub fn path(source: &Digest) -> String {
+    format!("{DIRECTORY}/generated/{}.tsv", source.hex())
+}
+
+/// Whether a source needs a record. Patches, binary packages and lists of dependencies do not.
+pub fn applies(package: &Name, url: &SourceUrl) -> bool {
+    let file = url.file_name();
+    !matches!(package.group(), "crates" | "modules")
+        && !matches!(url, SourceUrl::Registry { registry: Registry::Npm | Registry::Tree, .. })
+        && [".tar", ".tgz", ".crate", ".zip"].iter().any(|ending| file.contains(ending))
+        && !file.contains(".debian.tar")
+}
+
+/// The sources of a package that need a record.
+fn archives(package: &Package) -> impl Iterator<Item = (&Digest, &SourceUrl)> {
+    let sources = package.needs.sources.iter().map(|(checksum, source)| (checksum, &source.url));
+    sources.filter(|(_, url)| applies(&package.name, url))
+}
+
+/// Parses each line of a table, except for comments. A line for which `row` returns `None` is an error.
+pub fn rows<'a, T>(
+    file: &str,
+    text: &'a str,
+    mut row: impl FnMut(&[&'a str]) -> Option<T>,
+) -> Result<Vec<T>> {
+    let lines = without_mark(text).lines().zip(1..);
+    let parse = |(line, number): (&'a str, u32)| {
+        row(&Vec::from_iter(line.split('\t'))).ok_or_else(|| {
+            Failure::failed(format!("{file}:{number}: this line is malformed")).hint(
+                "correct or delete it; docs/provenance.md lists the fields, which are separated by tabs",
+            )
+        })
+    };
+    lines.filter(|(line, _)| !line.trim().is_empty() && !line.starts_with('#')).map(parse).collect()
+}
+
+/// Files that were not found equal, for one reason.
+#[derive(Debug, PartialEq)]
+pub struct Group {
+    pub paths: Vec<String>,
+    pub reason: String,
+}
+
+#[derive(Debug, Default, PartialEq)]
+pub struct Record {
+    pub equal: usize,
+    /// Files that are not equal, but without which the same images are built.
+    pub rebuilt: usize,
+    pub own: Vec<String>,
+    pub accepted: Vec<Group>,
+    pub unread: Vec<Group>,
+}
+
+impl Record {
+    pub fn summary(&self) -> String {
+        let files = |groups: &[Group]| groups.iter().map(|group| group.paths.len()).sum();
+        let others = [
+            (self.rebuilt, "without effect on the image"),
+            (files(&self.accepted), "with accepted differences"),
+            (files(&self.unread), "left to read"),
+        ];
+        let others = others.iter().filter(|(number, _)| *number > 0);
+        match (self.equal, others.map(|(number, what)| format!(", {number} {what}")).collect::<String>()) {
+            (0, others) if others.is_empty() => "no generated or copied build files".to_owned(),
+            (equal, others) => format!("checked afterwards: {} equal{others}", count(equal, "file")),
+        }
+    }
+
+    /// A line for each group that is left to read.
+    pub fn left_to_read(&self) -> impl Iterator<Item = String> {
+        self.unread.iter().map(|group| format!("TO READ {}: {}", group.paths.join(" "), group.reason))
+    }
+}
+
+pub struct Records {
+    root: PathBuf,
+    /// Who accepted each difference, and why.
+    accepted: BTreeMap<String, String>,
+}
+
+impl Records {
+    /// `None` if the tree keeps no records.
+    pub fn open(root: &Path) -> Result<Option<Records>> {
+        if !root.join(DIRECTORY).is_dir() {
+            return Ok(None);
+        }
+        let text = read_text(root, ACCEPTED).map_err(doing(format!("read {ACCEPTED}")))?.unwrap_or_default();
+        let accepted = rows(ACCEPTED, &text, |fields| match fields {
+            [hash, who, why] if !fields.contains(&"") => Some(((*hash).to_owned(), format!("{why} ({who})"))),
+            _ => None,
+        })?;
+        Ok(Some(Records { root: root.to_owned(), accepted: accepted.into_iter().collect() }))
+    }
+
+    pub fn text(&self, source: &Digest) -> Result<Option<String>> {
+        read_text(&self.root, &path(source)).map_err(doing(format!("read {}", path(source))))
+    }
+
+    pub fn get(&self, source: &Digest) -> Result<Option<Record>> {
+        self.text(source)?.map(|text| self.parse(source, &text)).transpose()
+    }
+
+    /// The archives of these packages that have no record or leave files to read, each with its lines.
+    pub fn unchecked<'a>(
+        &self,
+        packages: impl Iterator<Item = &'a Package>,
+    ) -> Result<Vec<(String, Vec<String>)>> {
+        let mut found = Vec::new();
+        for (source, url) in BTreeMap::from_iter(packages.flat_map(archives)) {
+            let lines = self.get(source)?.map(|record| record.left_to_read().collect());
+            found.push((url.file_name(), lines.unwrap_or_else(|| vec!["no record".to_owned()])));
+        }
+        found.retain(|(_, lines)| !lines.is_empty());
+        found.sort();
+        Ok(found)
+    }
+
+    pub fn parse(&self, source: &Digest, text: &str) -> Result<Record> {
+        let (mut record, mut total, mut rebuilt) = (Record::default(), None, BTreeSet::new());
+        let list = |paths: &str| Vec::from_iter(paths.split(' ').map(str::to_owned));
+        let group = |paths, reason| Group { paths: list(paths), reason };
+        rows(&path(source), text, |fields| {
+            match *fields {
+                ["files", number, _] => total = number.parse::<usize>().ok(),
+                ["regenerated" | "copied", number, _] => record.equal += number.parse::<u32>().ok()? as usize,
+                ["own", paths, _] => record.own.extend(list(paths)),
+                ["rebuilt", paths, _] => rebuilt.extend(list(paths)),
+                ["unchecked", paths, why] => record.unread.push(group(paths, why.to_owned())),
+                ["differs", paths, size, hash] => match self.accepted.get(hash) {
+                    Some(why) => record.accepted.push(group(paths, format!("{size}: {why}"))),
+                    None => record.unread.push(group(paths, size.to_owned())),
+                },
+                _ => return None,
+            }
+            Some(())
+        })?;
+        let mut listed = record.equal + record.own.len();
+        for groups in [&mut record.accepted, &mut record.unread] {
+            groups.retain_mut(|group| {
+                listed += group.paths.len();
+                record.rebuilt += group.paths.extract_if(.., |path| rebuilt.contains(path)).count();
+                !group.paths.is_empty()
+            });
+        }
+        if total != Some(listed) {
+            let failure = Failure::failed(format!("{} does not account for every file", path(source)));
+            return Err(failure.hint("delete it").suggest("update --records"));
+        }
+        Ok(record)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn summary(text: &str) -> Option<String> {
+        let records =
+            Records { root: PathBuf::new(), accepted: [("aa".into(), "a date (ada)".into())].into() };
+        records.parse(&Digest::of(b""), text).ok().map(|record| record.summary())
+    }
+
+    #[test]
+    fn only_the_accepted_difference_and_the_replaced_file_are_settled() {
+        let text = "files\t5\tx\ncopied\t1\tx\ndiffers\ta\tx\taa\ndiffers\tb c\tx\tbb\nunchecked\td\tx\nrebuilt\tb\tx";
+        let expected = "checked afterwards: 1 file equal, 1 without effect on the image, \
+                        1 with accepted differences, 2 left to read";
+        assert_eq!(summary(text).as_deref(), Some(expected));
+    }
+
+    #[test]
+    fn an_empty_truncated_or_unknown_record_does_not_pass() {
+        for text in ["", "files\t2\tx\ncopied\t1\tx\n", "files\t0\tx\nfine\ta\tx\n"] {
+            assert_eq!(summary(text), None, "{text}");
+        }
+    }
+}

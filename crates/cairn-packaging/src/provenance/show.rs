@@ -1,0 +1,120 @@
+//! The records of a package's sources, for its reviewer.
+
+use super::origins::{self, Kind, Origin, Origins};
+use super::signature::{Keyring, key_path};
+use super::{diff_path, read};
+use crate::review::Review;
+use cairn_build::seeds::generated::{self, Records};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::plan::{Source, SourceUrl};
+use cairn_core::tree::Package;
+use cairn_fetch::git::Git;
+use std::fs;
+
+/// `old` are the sources of the version that the package is compared with.
+pub fn records(out: &Review<'_>, package: &Package, old: &[Digest]) -> Result<()> {
+    let new = &package.needs.sources;
+    let Some(records) = Records::open(out.root)?.filter(|_| !new.is_empty() && package.application.is_none())
+    else {
+        return Ok(());
+    };
+    let known = origins::read(out.root)?;
+    let (history, mut alarms) = (history(out, &known), Vec::new());
+    out.heading(&format!("origins and generated files of {}", package.name));
+    for (checksum, source) in new {
+        let (file, evidence) = (source.url.file_name(), "no record".to_owned());
+        let origin = match known.get(checksum) {
+            Some(origin) => Origin { file, ..origin.clone() },
+            None => Origin { kind: Kind::Unknown, file, evidence },
+        };
+        out.line(&format!("{}: {origin}", origin.file));
+        if let Err(why) = verify(out, checksum, source, &origin) {
+            alarms.push(format!("SIGNATURE NOT CONFIRMED: {}: {}", origin.file, why.line()));
+        }
+        let before =
+            if old.contains(checksum) { Vec::new() } else { predecessors(package, source, old, &history) };
+        let mut earlier = history.iter().filter(|(hash, _)| hash == checksum || before.contains(hash));
+        alarms.extend(earlier.find_map(|(_, old)| origin.alarm(old)));
+        if generated::applies(&package.name, &source.url) {
+            generated_files(out, &records, package, checksum)?;
+        }
+    }
+    // These come last, where no long diff can push them off the screen.
+    alarms.iter().for_each(|alarm| out.heading(alarm));
+    Ok(())
+}
+
+/// Every line that the table has ever had, since a change could also rewrite its predecessor's line.
+fn history(out: &Review<'_>, known: &Origins) -> Vec<(Digest, Origin)> {
+    let log = ["log", "--format=", "-U0", "--text", "--no-color", "--no-textconv", "--", origins::FILE];
+    let log = Git::Clone(out.root).text(&log).unwrap_or_default();
+    let added =
+        log.lines().filter_map(|line| Origin::parse(&Vec::from_iter(line.strip_prefix('+')?.split('\t'))));
+    added.chain(known.clone()).collect()
+}
+
+/// Anybody can write "signed" into the table, so the signature is checked again, with the pinned key alone.
+fn verify(out: &Review<'_>, checksum: &Digest, source: &Source, origin: &Origin) -> Result<()> {
+    let Kind::Signed { key, signature } = &origin.kind else { return Ok(()) };
+    let pool = &origin.evidence;
+    if !pool.starts_with("pool/") || pool.contains("..") {
+        return Err(Failure::failed(format!("{pool} is not a path in Debian's pool")));
+    }
+    let archive = if pool.starts_with("pool/updates/") { "-security/" } else { "" };
+    let place = SourceUrl::Debian { path: format!("{archive}{pool}") };
+    for (url, hash) in [(&place, signature), (&source.url, checksum)] {
+        let fetched = out.fetch.fetch(url, hash, &mut |_, _| {});
+        fetched.map_err(|_| Failure::failed(format!("{url} could not be downloaded")))?;
+    }
+    let keyring = Keyring::new(out.store)?;
+    keyring.import(read(out.root, &key_path(key))?.as_bytes())?;
+    if !keyring.signers(signature, checksum)?.unwrap_or_default().contains(key) {
+        return Err(Failure::failed(format!("it does not verify with {}", key_path(key))));
+    }
+    out.text("  the signature verifies with the pinned key\n");
+    Ok(())
+}
+
+fn generated_files(out: &Review<'_>, records: &Records, package: &Package, checksum: &Digest) -> Result<()> {
+    let line = |text: String| out.line(&format!("  {text}"));
+    let Some(record) = records.get(checksum)? else {
+        line(format!("generated files NOT CHECKED: cairn update --records {}", package.name));
+        return Ok(());
+    };
+    line(record.summary());
+    if !record.own.is_empty() {
+        line(format!("no known original, so read as source: {}", record.own.join(" ")));
+    }
+    for group in &record.accepted {
+        line(format!("accepted {}: {}", group.paths.join(" "), group.reason));
+    }
+    record.left_to_read().for_each(line);
+    if out.searches_large_sources && record.accepted.len() + record.unread.len() > 0 {
+        match fs::read_to_string(diff_path(out.store, checksum)) {
+            Ok(diffs) => out.text(&diffs),
+            Err(_) => {
+                line(format!("to see the differences: cairn update --records --again {}", package.name))
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The sources that a new one replaces: those with a similar name, or else all that went without a successor.
+fn predecessors(
+    package: &Package,
+    source: &Source,
+    old: &[Digest],
+    history: &[(Digest, Origin)],
+) -> Vec<Digest> {
+    let new = &package.needs.sources;
+    let stem = |file: &str| file.replace(|c: char| !c.is_alphabetic(), "");
+    let gone = |fits: &dyn Fn(String) -> bool| {
+        let gone = history.iter().filter(|(hash, _)| old.contains(hash) && !new.contains_key(hash));
+        Vec::from_iter(gone.filter(|(_, origin)| fits(stem(&origin.file))).map(|(hash, _)| *hash))
+    };
+    let similar = gone(&|name| name == stem(&source.url.file_name()));
+    let has_no_successor = |name| new.values().all(|other| stem(&other.url.file_name()) != name);
+    if similar.is_empty() { gone(&has_no_successor) } else { similar }
+}
