@@ -208,7 +208,14 @@ impl Run<'_> {
             let new = new.filter(|new| new.permit.image() == *image);
             match self.blobs.image(image, thorough) {
                 Err(error @ (Error::Lost(_) | Error::Image(_))) if new.is_none() => {
-                    self.summary.damaged.push(format!("{name}@{image}: {error}"));
+                    // No store can repair an image that somebody made up, so it must not fail every release.
+                    if self.site.root.is_some() && self.released(name, *image).is_none() {
+                        self.request
+                            .report
+                            .warn(&format!("{name}@{image} was never released, and is incomplete: {error}"));
+                    } else {
+                        self.summary.damaged.push(format!("{name}@{image}: {error}"));
+                    }
                 }
                 stored => self.image(name, holdings, whole.entry(*image).or_insert(stored?), new)?,
             }

@@ -89,6 +89,14 @@ class Directory(unittest.TestCase):
             world.publish()
             self.assertEqual(contents(world), whole)
 
+    def test_a_planted_manifest_does_not_stop_releases(self) -> None:
+        world = World(signed())
+        world.publish()
+        manifest = next(world.site.glob(f"v2/**/{TOP}/manifests/latest"))
+        planted = manifest.read_bytes() + b" "
+        manifest.with_name(f"sha256:{hashlib.sha256(planted).hexdigest()}").write_bytes(planted)
+        self.assertIn("never released", world.publish())
+
     def test_a_failed_run_names_no_missing_image(self) -> None:
         world = World()
         world.publish()
