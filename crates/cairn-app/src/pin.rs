@@ -140,7 +140,7 @@ impl<'a> Pinner<'a> {
         let Some(catalogue) = self.catalogues.first() else { return Ok(None) };
         let original = Original::of(&image.name);
         let package = match &original {
-            Some(_) if !self.reasons_to_stay(document, image).is_empty() => None,
+            Some(_) if self.reason_to_stay(document, image).is_some() => None,
             Some(old) => {
                 old.replacement(catalogue, compilers::needs_dev_pallet(document, project, image, old))
             }
@@ -159,16 +159,32 @@ impl<'a> Pinner<'a> {
         Ok(Some(pinned))
     }
 
-    /// A Debian or Ubuntu image that has a digest builds as it is, so it only moves if all its packages can.
-    /// Returns those that cannot.
-    fn reasons_to_stay<'d>(&self, document: &'d Document, image: &Use<'_>) -> Vec<&'d str> {
-        let is_debian = Original::of(&image.name).is_some_and(|old| is_in("debian ubuntu", &old.name));
-        let Some(stage) = image.base_of.filter(|_| is_debian && image.digest.is_some()) else {
-            return Vec::new();
+    /// Why a plain base image with glibc must stay, although it has a replacement.
+    fn reason_to_stay(&self, document: &Document, image: &Use<'_>) -> Option<String> {
+        let original = Original::of(&image.name)?;
+        let stage = image.base_of.filter(|_| is_in("base cc debian ubuntu", &original.name))?;
+        let is_foreign = |other: &Use<'_>| {
+            let name = &other.name;
+            let is_ours = self.publisher_of(other).is_some() || name.starts_with("pallet/");
+            let is_replaced = |old: Original| {
+                self.catalogues.first().and_then(|first| old.replacement(first, true)).is_some()
+            };
+            !is_ours
+                && !name.contains("alpine")
+                && !name.contains("musl")
+                && !Original::of(name).is_some_and(is_replaced)
         };
-        let names =
-            document.lines_from(stage).flat_map(|line| &line.commands).flat_map(package_manager::installed);
-        names.filter(|name| self.replacement(name).is_none()).collect()
+        if let Some(builder) = document.builders_for(stage).find(is_foreign) {
+            return Some(format!("what is built on {} may need its glibc", builder.name));
+        }
+        // With a digest it builds as it is, so it only moves if all its packages can.
+        let commands =
+            document.lines_from(stage).flat_map(|line| &line.commands).filter(|_| image.digest.is_some());
+        let missing: Vec<_> = commands
+            .flat_map(package_manager::installed)
+            .filter(|name| self.replacement(name).is_none())
+            .collect();
+        (!missing.is_empty()).then(|| format!("the publisher has no {}", missing.join(", ")))
     }
 
     /// What replaces a package of Alpine or Debian. The last resort is the publisher's package of the same name.
@@ -185,9 +201,9 @@ impl<'a> Pinner<'a> {
     }
 
     fn keep_foreign(&self, document: &Document, image: &Use<'_>, outcome: &mut Outcome<'_>) -> Result<()> {
-        let missing = self.reasons_to_stay(document, image);
-        let missing = if missing.is_empty() { "such image".to_owned() } else { missing.join(", ") };
-        let what = format!("cannot translate {}: the publisher has no {missing}", image.name);
+        let reason =
+            self.reason_to_stay(document, image).unwrap_or("the publisher has no such image".to_owned());
+        let what = format!("cannot translate {}: {reason}", image.name);
         if image.digest.is_none() {
             let failure = Failure::failed(&what);
             if !self.unvouched {

@@ -7,8 +7,8 @@ use super::shell::{Command, Token};
 
 /// Each option is `LETTER:NAME`, with `=` if it has a value. Either part may be empty.
 const USERADD: &str = "u:uid= g:gid= G:groups= d:home= :home-dir= s:shell= c:comment= r:system m:create-home \
-    M:no-create-home U:user-group N:no-user-group l:no-log-init";
-const GROUPADD: &str = "g:gid= r:system";
+    M:no-create-home U:user-group N:no-user-group l:no-log-init o:non-unique";
+const GROUPADD: &str = "g:gid= r:system o:non-unique";
 const USERMOD: &str = "u:uid= g:gid= G:groups= a:append o:non-unique s:shell= d:home=";
 const GROUPMOD: &str = "g:gid= o:non-unique";
 const USERDEL: &str = "r:remove :remove-home f:force";

@@ -134,6 +134,16 @@ impl Document {
         derived.flat_map(|stage| &self.stages[stage].lines)
     }
 
+    /// The images below the build stages that a stage, or one that is based on it, copies from.
+    pub(super) fn builders_for(&self, stage: usize) -> impl Iterator<Item = Use<'_>> {
+        let origins = self
+            .lines_from(stage)
+            .flat_map(|line| line.kind.froms())
+            .map(|word| self.origin(self.stages.len(), word));
+        let bases: Vec<_> = origins.filter(|(_, is_unchanged)| !is_unchanged).map(|(word, _)| word).collect();
+        self.uses().into_iter().filter(move |image| bases.contains(&image.word))
+    }
+
     /// Whether it names an image under this address.
     pub fn mentions(&self, address: &str) -> bool {
         self.uses().iter().any(|image| pins::below(address, &image.name).is_some())

@@ -10,7 +10,8 @@ use crate::pin::shell::{Command, Token};
 use crate::pin::{PACKAGE_NAMES, is_in};
 
 /// Packages whose replacement lacks something in particular.
-const DIFFERENCES: [(&str, &str); 3] = [
+const DIFFERENCES: [(&str, &str); 4] = [
+    ("apache2 apache2-utils", "its programs are in /usr/local/apache2/bin, which is not in PATH"),
     ("libpq-dev postgresql-dev", "that includes the server; core/libpq is enough unless you need pg_config"),
     ("gcompat libc6 libc6-compat", "programs that were linked with glibc will not run"),
     ("locales locales-all", "musl always uses UTF-8, and sorts text by bytes"),
@@ -39,7 +40,10 @@ impl Stage<'_, '_> {
                     true
                 }
                 Some(Request::Housekeeping) => true,
-                None => self.is_on("pallet/rust-dev") && adds_installed_rust_component(command),
+                None => {
+                    self.is_on("pallet/rust-dev") && adds_installed_rust_component(command)
+                        || self.has("core/python") && adds_existing_python_link(command)
+                }
             });
         }
         // A harmless `rm` in a file that has moved earlier stays, so that its image does not change.
@@ -135,6 +139,11 @@ fn adds_installed_rust_component(command: &Command) -> bool {
         && command.arguments().all(|word| {
             is_in(words, word) || is_in("x86_64-unknown-linux-musl aarch64-unknown-linux-musl", word)
         })
+}
+
+fn adds_existing_python_link(command: &Command) -> bool {
+    command.runs("ln", "python3 pip3 /usr/bin/python3 /usr/bin/pip3")
+        && command.arguments().last().is_some_and(|link| is_in("/usr/bin/python /usr/bin/pip", link))
 }
 
 fn lookup(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {

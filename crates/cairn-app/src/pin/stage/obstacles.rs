@@ -4,7 +4,7 @@ use cairn_core::containerfile::wildcard::glob;
 use cairn_core::containerfile::{Copy, Kind};
 
 use super::Stage;
-use crate::pin::line::{Line, words};
+use crate::pin::line::{Line, range, words};
 use crate::pin::original::Family;
 use crate::pin::package_manager::{Request, is_own_path};
 use crate::pin::shell::Command;
@@ -182,7 +182,7 @@ impl Stage<'_, '_> {
             );
         } else if self.base().is_none() && base.text != "scratch" && original.family == Family::Debian {
             self.warn(
-                offset,
+                range(base.span()).start,
                 format!("{} now builds for musl, so only its static programs run here", from.text),
             );
         }

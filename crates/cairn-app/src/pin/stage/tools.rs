@@ -85,7 +85,8 @@ impl Stage<'_, '_> {
             self.require(line.range.start, "core/openssl");
         }
         if runs("corepack") {
-            self.install_with_npm(line, "corepack", "corepack@0.34.0");
+            // Corepack has its own command called yarn, which replaces any other.
+            self.install_with_npm(line, "corepack", "--force corepack@0.34.0");
         } else if runs("yarn") && !self.state.done.contains("corepack") {
             self.install_with_npm(line, "yarn", "yarn@1.22.22");
         }
