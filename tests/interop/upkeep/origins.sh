@@ -3,7 +3,9 @@
 
 mkdir -m 700 "$work/gnupg"
 upstream_gpg() { gpg --homedir "$work/gnupg" --batch --quiet --yes "$@"; }
-for person in ann bob; do upstream_gpg --passphrase '' --quick-generate-key "$person@example.org" ed25519 2>/dev/null; done
+for person in ann bob; do
+    upstream_gpg --passphrase '' --quick-generate-key "$person@example.org" ed25519 2>/dev/null
+done
 fingerprint() { upstream_gpg --with-colons --list-keys "$1@" | awk -F: '$1 == "fpr" { print $10; exit }'; }
 
 # signed_upload VERSION SIGNER LISTED [FILTER]: Debian's packaging has the key of LISTED. FILTER's output is signed.
@@ -38,7 +40,8 @@ missing_records() { "$cairn" lint sig 2>&1 | sed -n 's/^Warning.*\[\(origin\|gen
 check_equal "a tree that keeps no records is not asked for any" '' "$(missing_records)"
 mkdir provenance
 check_equal "lint warns of missing records" 'origin generated' "$(missing_records)"
-check_status "seeds lists an archive without a record" 0 '^sig_1.0.orig.tar.gz: no record' "$cairn" seeds --generated sig
+check_status "seeds lists an archive without a record" 0 '^sig_1.0.orig.tar.gz: no record' \
+    "$cairn" seeds --generated sig
 check_status "a signature is checked" 0 "signed by upstream with key $ann" "$cairn" update --records=origins
 check_equal "each source gets its own kind, and a wrong hash gets none" 'repacked debian registry signed unknown' \
     "$(grep -v '^#' provenance/origins.tsv | cut -f 2 | xargs)"
