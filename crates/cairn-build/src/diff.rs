@@ -364,7 +364,7 @@ mod tests {
         fs::remove_dir_all(&blobs).expect("ours");
         let lines: Vec<String> = found.expect("both are whole").iter().map(ToString::to_string).collect();
         let starts =
-            ["a: byte 2: \"one\" / \"two\"", "b: byte 2: ", "c\\u{1b}[2J: byte 6: ", "d-z: byte 4: "];
+            ["a: byte 2: \"a one\" / \"a two\"", "b: byte 2: ", "d-z: byte 4: ", "c\\u{1b}[2J: byte 6: "];
         assert_eq!(lines.len(), starts.len(), "{lines:?}");
         for (line, start) in lines.iter().zip(starts) {
             assert!(line.starts_with(start), "{line}");

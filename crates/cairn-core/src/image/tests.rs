@@ -108,7 +108,7 @@ fn configs_that_mean_two_things_are_refused() {
         ("\"User\":\"1000\"", "\"User\":1000", "wrong type"),
         ("\"User\":\"1000\"", "\"OnStart\":[\"RUN x\"]", "unknown member"),
         ("\"User\":\"1000\"", "\"Memory\":{}", "unknown member"),
-        ("\"User\":\"1000\"", "\"Healthcheck\":{}", "wrong type"),
+        ("\"User\":\"1000\"", "\"Healthcheck\":{\"Test\":1}", "wrong type"),
         ("\"PATH=", "\"PATH", "has no '='"),
         ("{\"a\":", "{\"a\":null,\"b\":", "wrong type"),
         ("\"type\":\"layers\"", "\"type\":\"other\"", "instead of"),
