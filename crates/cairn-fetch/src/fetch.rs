@@ -198,7 +198,7 @@ impl Fetcher {
         places.extend(
             self.mirrors.directories.iter().map(|base| Location::parse(&by_hash(base), Named::ByUser)),
         );
-        places.sort_by_key(Location::is_snapshot);
+        places.sort_by_key(|place| (place.is_last_resort(), place.is_snapshot()));
         let mut seen = Vec::new();
         places.retain(|place| {
             !seen.contains(place) && {
@@ -293,6 +293,11 @@ enum Location {
 }
 
 impl Location {
+    /// Launchpad only backs up the snapshot archive. It needs HTTPS, which a first build would have to compile.
+    fn is_last_resort(&self) -> bool {
+        matches!(self, Location::Http(url, Named::ByUser) if url.starts_with("https://launchpad.net/"))
+    }
+
     fn is_snapshot(&self) -> bool {
         matches!(self, Location::Http(url, Named::ByUser) if snapshot::split(url).is_some())
     }
