@@ -238,7 +238,8 @@ func (w *interior) block(block *syntax.Block) {
 		block.Stmts, block.Tail = append(block.Stmts, &syntax.ExprStmt{Expr: block.Tail}), nil
 	}
 	inside := w.at
-	inside.module, inside.directory = w.at.childModule(), &directory{path: w.at.directory.path, open: w.at.directory.open}
+	inside.directory = &directory{path: w.at.directory.path, open: w.at.directory.open}
+	inside.module = w.at.childModule()
 	inside.module.isBlock = true
 	block.SetStmts(w.stmts(block.Stmts[:0], w.collect(block.Stmts, inside, inside.module)))
 	block.Stmts = slices.DeleteFunc(block.Stmts, isEmpty)
