@@ -39,7 +39,8 @@ type rewritten struct {
 
 // Inlined returns a program that does the same with fewer functions and calls.
 func (p *Program) Inlined() *Program {
-	in := &inliner{splicer{symbols: make(map[string]*rewritten, len(p.Symbols)), callee: renaming{}}, map[functionText]*Symbol{}}
+	in := &inliner{bodies: map[functionText]*Symbol{}}
+	in.symbols, in.callee = make(map[string]*rewritten, len(p.Symbols)), renaming{}
 	for _, s := range p.Symbols {
 		in.entry(s)
 		for _, used := range s.uses {

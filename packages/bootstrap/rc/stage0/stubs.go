@@ -1,4 +1,4 @@
-// Stand-ins for curl, libgit2 and SQLite. As with core/rust-build's offline-cargo, cargo then builds only vendored crates.
+// Stand-ins for curl, libgit2 and SQLite. Like core/rust-build's offline-cargo, ours builds only vendored crates.
 
 package stage0
 
