@@ -101,6 +101,11 @@ impl Workspace {
         images::fetch(&from, name, image).map(drop)
     }
 
+    /// Takes the image of `--build-context NAME=oci-layout://LOCATION` into the store.
+    pub(crate) fn import_context(&self, location: &str) -> Result<Digest> {
+        images::import_layout(&self.publishers(&SiteOptions::default(), Download::Never)?, location)
+    }
+
     /// The publishers for a Dockerfile with these settings, beginning with the one for new pins.
     pub fn catalogues(
         &self,

@@ -52,6 +52,10 @@ impl Workspace {
         unavailable()
     }
 
+    pub(crate) fn import_context(&self, _: &str) -> Result<Digest> {
+        unavailable()
+    }
+
     /// This program reads no applications.
     pub fn note_outputs(&self, _: impl IntoIterator<Item = PathBuf>) -> Result<()> {
         Ok(())

@@ -2,9 +2,6 @@
 
 use super::BuildOptions;
 use crate::Workspace;
-use crate::trust::SiteOptions;
-use cairn_app::images::import_layout;
-use cairn_app::publishers::Download;
 use cairn_build::Engine;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
@@ -51,8 +48,7 @@ impl Workspace {
         let Some(location) = value.strip_prefix("oci-layout://") else {
             return Ok(value.contains('@').then(|| value.trim_start_matches("docker-image://").to_owned()));
         };
-        let from = self.publishers(&SiteOptions::default(), Download::Never)?;
-        Ok(Some(format!("oci-layout@{}", import_layout(&from, location)?)))
+        Ok(Some(format!("oci-layout@{}", self.import_context(location)?)))
     }
 
     /// The two packages of `NAME=OTHER`. An image is added to the tree as a package.
