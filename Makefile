@@ -9,11 +9,11 @@
 #   make lint test-slow test-images   the linters, and the tests with other programs and real images (tests/README.md)
 #   make test-deps            install what the tests and linters use
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
-#   make release VERSION=1.2.3   all of a release, in out/release (docs/releasing.md)
-#   make bench                time cairn beside Docker and Buildah, and write docs/performance.md
+#   make release VERSION=1.2.3   all of a release, in out/release (docs/guides/releasing.md)
+#   make bench                time cairn beside Docker and Buildah, and write docs/reference/performance.md
 #
-# ENGINE=docker|podman|buildah builds with that engine; add PLAIN=1 to build without cairn (docs/engines.md).
-# PLATFORM=linux/arm64 builds, signs or verifies for arm64 (docs/arm64.md).
+# ENGINE=docker|podman|buildah builds with that engine; add PLAIN=1 to build without cairn (docs/guides/engines.md).
+# PLATFORM=linux/arm64 builds, signs or verifies for arm64 (docs/guides/arm64.md).
 
 CAIRN ?= target/release/cairn
 ENGINE ?= embedded
@@ -47,7 +47,7 @@ else
 	@cargo build --release --locked --quiet -p cairn
 endif
 
-# What `cairn build --remote` needs, and what it sends to the other machines: docs/farm.md.
+# What `cairn build --remote` needs, and what it sends to the other machines: docs/guides/farm.md.
 remote: tool
 	@cargo build --release --locked --manifest-path crates/cairn-remote/Cargo.toml --target-dir target
 	@RUSTFLAGS="-C target-feature=+crt-static" cargo build --release --locked -p cairn --no-default-features \
@@ -72,12 +72,13 @@ reproduce: tool
 	$(CAIRN) reproduce $(if $(filter clean,$(MAKECMDGOALS)),--all) $(CAIRN_FLAGS)
 
 # Signatures are made and counted by an installed cairn, because every committer can change the one in this
-# checkout. They can change this file too, so signers type `cairn sign` themselves (docs/verifying.md).
+# checkout. They can change this file too, so signers type `cairn sign` themselves (docs/guides/verifying.md).
 INSTALLED := $(if $(filter target/release/cairn,$(CAIRN)),$(shell command -v cairn),$(CAIRN))
 SIGNING_CAIRN = $(or $(INSTALLED),$(CAIRN))
 
 signing-tool: $(if $(INSTALLED),,tool)
-	@$(if $(INSTALLED),:,echo "Warning: cairn is not installed, so this checkout's code runs: docs/verifying.md" >&2)
+	@$(if $(INSTALLED),:,\
+	  echo "Warning: cairn is not installed, so this checkout's code runs: docs/guides/verifying.md" >&2)
 
 sign: signing-tool
 	$(SIGNING_CAIRN) sign $(CAIRN_FLAGS)

@@ -1,12 +1,12 @@
 # For GitLab (.gitlab-ci.yml): rebuilds what changed under other conditions, signs as a machine, and proposes fixes.
-# docs/ci.md explains the settings, ci/job does the work. A runner of your own needs `privileged = true`.
+# docs/guides/ci.md explains the settings, ci/job does the work. A runner of your own needs `privileged = true`.
 default:
   image: debian:trixie
   before_script:
     - apt-get update && apt-get install -y ca-certificates curl git
     # cairn and the scripts come from a release with a known hash, never from the commit that is being checked.
     - rm -rf release tree && mkdir release && cd release
-    - curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+    - curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/guides/ci.md}"
     - echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
     - tar -xzf cairn.tar.gz
     - ./share/cairn/ci/tools

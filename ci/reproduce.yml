@@ -1,5 +1,5 @@
 # For GitHub (.github/workflows/) and Forgejo (.forgejo/workflows/): rebuilds what changed, under other
-# conditions, and signs as a machine. docs/ci.md explains the settings, ci/job does the work.
+# conditions, and signs as a machine. docs/guides/ci.md explains the settings, ci/job does the work.
 # cairn and the scripts come from a release with a known hash, never from the commit that is being checked.
 name: reproduce
 on:
@@ -40,7 +40,7 @@ jobs:
       - name: Install cairn
         run: |
           cd "$RUNNER_TEMP"
-          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/guides/ci.md}"
           echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
           tar -xzf cairn.tar.gz
           ./share/cairn/ci/tools
@@ -89,7 +89,7 @@ jobs:
       - name: Install cairn
         run: |
           cd "$RUNNER_TEMP"
-          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/ci.md}"
+          curl --fail --silent --show-error --location --output cairn.tar.gz "${CAIRN_RELEASE:?see docs/guides/ci.md}"
           echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
           tar -xzf cairn.tar.gz
           ./share/cairn/ci/tools

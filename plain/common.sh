@@ -1,5 +1,5 @@
 # shellcheck shell=sh disable=SC2034 # the scripts that source this file use the variables
-# Settings and functions that the scripts in plain/ share. docs/engines.md shows how they fit together.
+# Settings and functions that the scripts in plain/ share. docs/guides/engines.md shows how they fit together.
 set -eu
 umask 022
 export LC_ALL=C

@@ -1,4 +1,4 @@
-# Turns the history from parse.awk into the image's configuration, in the form that docs/image.md specifies.
+# Turns the history from parse.awk into the image's configuration, in the form that docs/reference/image.md specifies.
 # Prints three lines: the members of the JSON object "config", the items of the JSON list "history", and
 # "TOTAL INHERITED": the number of layers, and how many of them belong to the base image.
 

@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2154 # see below
-# Functions that write the canonical image of docs/image.md. They need common.sh and two directories: $layout receives
-# the OCI layout, and $scratch is for temporary files.
+# Functions that write the canonical image of docs/reference/image.md. They need common.sh and two directories: $layout
+# receives the OCI layout, and $scratch is for temporary files.
 
 media=application/vnd.oci.image
 epoch=1970-01-01T00:00:00Z

@@ -3,7 +3,7 @@
 #
 # Writes an OCI layout to OUT and prints the digest that BuildKit and cairn give to FROM scratch and one COPY.
 # CREATED_BY is that COPY in the history, and $HISTORY_BEFORE the JSON of the entries before it. Each MEMBER is a piece
-# of JSON for the configuration, in the order of docs/image.md. Run it as the files' owner, or as root.
+# of JSON for the configuration, in the order of docs/reference/image.md. Run it as the files' owner, or as root.
 # shellcheck source=plain/common.sh
 . "$(dirname "$0")/common.sh"
 # shellcheck source=plain/image.sh

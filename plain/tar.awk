@@ -1,5 +1,5 @@
-# Writes the tar headers of a canonical layer (docs/image.md), for a file list from image.sh. GNU tar cannot do this:
-# its extended headers for long and non-ASCII names differ from BuildKit's.
+# Writes the tar headers of a canonical layer (docs/reference/image.md), for a file list from image.sh. GNU tar cannot
+# do this: its extended headers for long and non-ASCII names differ from BuildKit's.
 #
 # The bytes between one file's content and the next go into numbered files in $PIECES. The output names these pieces and
 # the files in $ROOT in the right order, so concatenating them gives the layer.

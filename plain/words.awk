@@ -1,5 +1,5 @@
-# Quoting and variable expansion in a Containerfile, as docs/containerfile.md describes them. Part of parse.awk, which
-# provides is_set(), value_of() and refuse().
+# Quoting and variable expansion in a Containerfile, as docs/reference/containerfile.md describes them. Part of
+# parse.awk, which provides is_set(), value_of() and refuse().
 #
 # The read_ functions consume the global string `input` from the left. Parameters after the gap are local variables.
 

@@ -1,6 +1,6 @@
 FROM pallet/go-dev AS build
 WORKDIR /src
-# After adding a dependency, mount go-lock as docs/lock-files.md shows.
+# After adding a dependency, mount go-lock as docs/guides/lock-files.md shows.
 COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -o /hello .
 

@@ -1,4 +1,5 @@
-//! `cairn.toml`: whose images a project trusts, and how its application is built. docs/applications.md lists the keys.
+//! `cairn.toml`: whose images a project trusts, and how its application is built.
+//! docs/guides/applications.md lists the keys.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};

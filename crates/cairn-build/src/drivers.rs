@@ -156,7 +156,8 @@ pub fn refuses(package: &Package, plan: &Plan, store: &Store) -> Result<Option<S
 }
 
 fn out_of_scope(package: &Package) -> Option<String> {
-    let reason = "cairn does not drive other engines for applications or pinned images; docs/applications.md has the Docker command";
+    let reason = "cairn does not drive other engines for applications or pinned images; \
+                  docs/guides/applications.md has the Docker command";
     (package.application.is_some() || package.pins().count() > package.cross_inputs().count())
         .then(|| reason.to_owned())
 }

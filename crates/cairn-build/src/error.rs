@@ -327,7 +327,9 @@ impl StepFailure {
             Cause::Command { refusal: Some(Refusal::Network(_)), .. }
                 if package.group() == cairn_core::tree::application::GROUP =>
             {
-                advice("add --allow-network, or take dependencies from a lock file: docs/applications.md")
+                advice(
+                    "add --allow-network, or take dependencies from a lock file: docs/guides/applications.md",
+                )
             }
             Cause::Command { .. } if self.text.contains("setcap ") => vec![
                 Hint::from(

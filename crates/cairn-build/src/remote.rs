@@ -88,7 +88,9 @@ impl Farm {
         let first = Value::parse(first.as_bytes()).unwrap_or_else(|_| Value::object::<&str>([]));
         if first.get("ready").is_none() {
             let why = first.get("error").and_then(Value::as_str).unwrap_or("cairn-remote does not start");
-            return Err(Failure::failed("packages cannot be built remotely").cause(why).hint("docs/farm.md"));
+            return Err(Failure::failed("packages cannot be built remotely")
+                .cause(why)
+                .hint("docs/guides/farm.md"));
         }
         let waiting: Waiting = Arc::default();
         let told = waiting.clone();

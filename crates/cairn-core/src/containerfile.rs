@@ -10,7 +10,7 @@
 //! ```
 //!
 //! The dialect is the one BuildKit reads, less what cannot be reproduced; the list
-//! is in `docs/containerfile.md`. What is not supported is an error that points at
+//! is in `docs/reference/containerfile.md`. What is not supported is an error that points at
 //! the place, never ignored. Words stay as written ([`Word`]); variables are
 //! replaced later, by [`crate::plan`], because only there their values are known.
 //!

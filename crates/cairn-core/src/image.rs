@@ -2,7 +2,7 @@
 //!
 //! [`assemble`] writes them byte for byte as BuildKit does under
 //! `SOURCE_DATE_EPOCH=0`, so that a stranger's Docker prints the same digest (the
-//! rules stand in `docs/image.md`). [`read`] takes such documents from outside and
+//! rules stand in `docs/reference/image.md`). [`read`] takes such documents from outside and
 //! refuses every one that could mean two things.
 //!
 //! ```text

@@ -23,7 +23,7 @@
 //!
 //! [`Writer`] enforces all of it, [`Reader`] refuses what would be dangerous or
 //! ambiguous, [`write_tree`] makes a layer from a directory on disk and [`extract`]
-//! a directory from a layer. The bytes are those of BuildKit (`docs/image.md`).
+//! a directory from a layer. The bytes are those of BuildKit (`docs/reference/image.md`).
 
 mod archive;
 mod device;

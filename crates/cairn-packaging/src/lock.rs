@@ -160,7 +160,7 @@ pub fn conversion(name: &str) -> Option<String> {
             "npm install --package-lock-only    # writes package-lock.json".to_owned()
         }
         "Cargo.toml" => "cargo generate-lockfile    # writes Cargo.lock".to_owned(),
-        "go.mod" | "go.sum" => "tools/go-modules    # see docs/packaging.md".to_owned(),
+        "go.mod" | "go.sum" => "tools/go-modules    # see docs/guides/packaging.md".to_owned(),
         "pyproject.toml" | "Pipfile.lock" | "pdm.lock" => format!("{pip} .    # writes pylock.toml"),
         _ if name.contains("requirements") && name.ends_with(".txt") => {
             format!("{pip} -r {name}    # writes pylock.toml")

@@ -49,7 +49,8 @@ fn isolation(step: &str, source: &io::Error) -> Option<String> {
             "arm64 builds on x86 need Linux 6.7 (this is {kernel}) with its module loaded: sudo modprobe binfmt_misc"
         )),
         _ if is_emulated() => Some(format!(
-            "this cairn for {} runs under an emulator, where no sandbox works: use one for this machine's CPU (docs/arm64.md)",
+            "this cairn for {} runs under an emulator, where no sandbox works: \
+             use one for this machine's CPU (docs/guides/arm64.md)",
             std::env::consts::ARCH
         )),
         libc::ENOSYS if namespaces => Some(container()),

@@ -158,7 +158,7 @@ impl Agenda {
                 if first.is_empty() && !again.is_empty() {
                     let owners = again.join(", ");
                     text += &format!(
-                        " by the other key of {owners} (if it is lost, see \"Lost keys\" in docs/team.md)"
+                        " by the other key of {owners} (if it is lost, see \"Lost keys\" in docs/guides/team.md)"
                     );
                 }
                 agenda.add(Duty::SignRoot, text, first);

@@ -209,7 +209,7 @@ impl From<&DirectoryError> for Failure {
             )
             .because(error)
             .suggest("policy setup YOUR-NAME")
-            .hint("what that does: docs/team.md, \"The first ceremony\""),
+            .hint("what that does: docs/guides/team.md, \"The first ceremony\""),
             DirectoryError::Files { path, .. } => failure
                 .hint(format!("if nobody meant to change it: git checkout -- trust/{path}"))
                 .hint("otherwise: cairn policy propose --threshold K, then enough people: cairn policy sign"),

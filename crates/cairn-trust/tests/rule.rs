@@ -1,5 +1,5 @@
 //! The rule as a property: whatever the policy, the people and the statements, an image is
-//! accepted if and only if the sentences of docs/trust.md hold.
+//! accepted if and only if the sentences of docs/reference/trust.md hold.
 //!
 //! [`holds`] says them again, over sets, in another way than the code under test.
 
@@ -136,7 +136,7 @@ fn named(all: &[Said], upto: usize, index: usize) -> impl Iterator<Item = usize>
 /// What a root settled: when, whether for the right image, and which statements.
 type Word = (i64, bool, BTreeSet<usize>);
 
-/// The sentences of docs/trust.md, rule 1 to 6.
+/// The sentences of docs/reference/trust.md, rule 1 to 6.
 fn holds(people: &[Somebody], all: &[Said], need: &[u32; 7], root_threshold: usize) -> bool {
     let has = |person: usize, bit: u8| people[person].1 & 1 << bit != 0;
     let machine = |person: usize| people[person].1 == 0;

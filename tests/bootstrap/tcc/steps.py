@@ -1,5 +1,5 @@
 """The chain step by step: how long each line of stage0.run takes, what it makes,
-and the table of docs/bootstrap.md that says so."""
+and the table of docs/bootstrap/stage0.md that says so."""
 import dataclasses
 import hashlib
 import pathlib
@@ -11,7 +11,7 @@ import tempfile
 
 from chain import REPOSITORY, STAGE0, Build, enter_command
 
-DOCUMENT = REPOSITORY / "docs/bootstrap.md"
+DOCUMENT = REPOSITORY / "docs/bootstrap/stage0.md"
 HASH_LINE = re.compile(r"^(bin/sha256 (\S+)) ([0-9a-f]{64})$", re.M)
 
 # A row of the table: the file made, what it can do that the last could not, and
@@ -164,7 +164,7 @@ def write_hashes(steps):
 
 
 def table(steps):
-    """The table of docs/bootstrap.md as lines."""
+    """The table of docs/bootstrap/stage0.md as lines."""
     lines = count_lines()
     yield "| file | what it can do that those above cannot | lines | bytes | sha256 | seconds |"
     yield "|---|---|---:|---:|---|---:|"

@@ -1,4 +1,4 @@
-"""Stock Docker, with the flags of docs/applications.md."""
+"""Stock Docker, with the flags of docs/guides/applications.md."""
 
 import atexit
 import functools

@@ -116,7 +116,7 @@ class Platforms(ApplicationTest):
 
     def nginx(self, lines: str = "") -> str:
         """Serves the published directory, by default with the lines in the docs."""
-        port, page = free_port(), (CHECKOUT / "docs/publishing.md").read_text()
+        port, page = free_port(), (CHECKOUT / "docs/guides/publishing.md").read_text()
         lines = lines or re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
         paths = "".join(
             f"{name}_temp_path {self.root};" for name in ("client_body", "fastcgi", "proxy", "scgi", "uwsgi")

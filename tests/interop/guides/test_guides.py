@@ -19,7 +19,7 @@ class Guides(GuideTest):
         self.assertIn("pallet/python runs app.py", buildkit.docker("run", "--rm", "--network=none", "app"))
 
     def test_a_package_is_found_built_and_run(self) -> None:
-        self.assertIn("user/vim runs", self.follow("docs/using.md", "Build and run an image"))
+        self.assertIn("user/vim runs", self.follow("docs/guides/using.md", "Build and run an image"))
 
     def test_a_dockerfile_is_pinned_run_reproduced_and_signed(self) -> None:
         fingerprint = re.search("sha256:[0-9a-f]{64}", World(signed()).cairn("ada", "policy", "show"))[0]
@@ -36,12 +36,12 @@ class Guides(GuideTest):
             "reproduce": "reproduce --with none",
             "--snapshot": f"--snapshot\n{commit}\nexport CAIRN_HOME=$CAIRN_HOME-next",
         }
-        output = self.follow("docs/applications.md", "From a Dockerfile to a signed image", changes)
+        output = self.follow("docs/guides/applications.md", "From a Dockerfile to a signed image", changes)
         self.assertRegex(output, rf"(?s){TOP} 1.*equal app/main.*trusted")
 
     def test_what_is_published_can_be_pulled(self) -> None:
         site = str(self.root / "site")
-        self.follow("docs/publishing.md", "Publishing images", {"/srv/cairn": site})
+        self.follow("docs/guides/publishing.md", "Publishing images", {"/srv/cairn": site})
         self.environment["CAIRN_HOME"] = str(self.root / "another")
         changes = {"https://images.example.org": site, "cairn pull": "cairn pull --unvouched"}
-        self.assertIn("localhost/pallet/python", self.follow("docs/publishing.md", "Pulling", changes))
+        self.assertIn("localhost/pallet/python", self.follow("docs/guides/publishing.md", "Pulling", changes))

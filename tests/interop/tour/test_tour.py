@@ -24,7 +24,7 @@ class Tour(unittest.TestCase):
             (clone / name).symlink_to(CHECKOUT / name)
         (clone / "target/release").mkdir(parents=True)
         (clone / "target/release/cairn").symlink_to(Path(os.environ["CAIRN"]).resolve())
-        tour = steps("docs/tour.md")
+        tour = steps("docs/guides/tour.md")
         script = "exec 2>&1\n" + "".join(f'{command}\necho "<status $?>"\n' for command, _ in tour)
         output = subprocess.check_output(["bash", "-c", script], cwd=clone, stdin=subprocess.DEVNULL, text=True)
         results = re.findall(r"(?s)(.*?)<status (\d+)>\n", output)
@@ -40,4 +40,4 @@ class Tour(unittest.TestCase):
         quoted = steps("README.md")
         self.assertTrue(quoted)
         for step in quoted:
-            self.assertIn(step, steps("docs/tour.md"))
+            self.assertIn(step, steps("docs/guides/tour.md"))

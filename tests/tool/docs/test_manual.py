@@ -31,9 +31,9 @@ class Reference(ApplicationTest):
 class Guides(GuideTest):
     def test_an_image_is_reproduced_but_not_trusted(self) -> None:
         alone = {"reproduce": "reproduce --with none"}
-        self.assertIn("equal pallet/python", self.follow("docs/using.md", "Check an image", alone, status=4))
-        self.assertIn("equal user/vim", self.follow("docs/reproduce.md", "Reproducing a build", alone))
-        self.follow("docs/reproduce.md", "Recording the result", alone)
+        self.assertIn("equal pallet/python", self.follow("docs/guides/using.md", "Check an image", alone, status=4))
+        self.assertIn("equal user/vim", self.follow("docs/guides/reproduce.md", "Reproducing a build", alone))
+        self.follow("docs/guides/reproduce.md", "Recording the result", alone)
         self.assertIn("core/zlib", self.read("reproduced.tsv"))
 
     def test_an_archive_becomes_a_recorded_package(self) -> None:
@@ -58,13 +58,13 @@ class Guides(GuideTest):
             "hello hello": f"hello hello-1.0.tar --url https://hello.example/hello-1.0.tar\n{edit}",
             "reproduce": "reproduce --with none",
         }
-        self.assertIn("equal user/hello", self.follow("docs/packaging.md", "Adding a package", changes))
+        self.assertIn("equal user/hello", self.follow("docs/guides/packaging.md", "Adding a package", changes))
         self.assertIn(" hello 1.0\n", self.read("digests/user.txt"))
 
     def test_a_package_is_tested(self) -> None:
-        self.assertIn("\ntested", self.follow("docs/packaging.md", "The test"))
+        self.assertIn("\ntested", self.follow("docs/guides/packaging.md", "The test"))
 
     def test_sources_and_mirrors_are_set_up(self) -> None:
-        self.follow("docs/sources.md", "Sources and mirrors")
-        self.follow("docs/sources.md", "Setting a mirror")
+        self.follow("docs/guides/sources.md", "Sources and mirrors")
+        self.follow("docs/guides/sources.md", "Setting a mirror")
         self.assertIn("deb.example", (self.root / ".config/cairn/mirrors").read_text())

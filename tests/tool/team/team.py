@@ -67,12 +67,12 @@ def start_server(port: int, *command: object) -> None:
 
 
 def start_web_server() -> None:
-    """nginx with the lines that docs/publishing.md shows, or else a server of our own."""
+    """nginx with the lines that docs/guides/publishing.md shows, or else a server of our own."""
     if not shutil.which("nginx"):
         print("\nnot run: the manual's web server configuration: needs nginx", flush=True)
         serve(functools.partial(read_published, SITE), PORT)
         return
-    lines = re.search(r"```nginx\n(.*?)```", (CHECKOUT / "docs/publishing.md").read_text(), re.DOTALL)[1]
+    lines = re.search(r"```nginx\n(.*?)```", (CHECKOUT / "docs/guides/publishing.md").read_text(), re.DOTALL)[1]
     (WORK / "registry.conf").write_text(lines.replace("/srv/cairn", str(SITE)))
     frame = (CHECKOUT / "tests/interop/publish/nginx.conf").read_text().replace("ROOT/published", str(SITE))
     (WORK / "nginx.conf").write_text(frame.replace("ROOT", str(WORK)).replace("PORT", str(PORT)))

@@ -37,7 +37,7 @@ impl Format {
                 return unknown("commit the dependencies, or build with --allow-network");
             }
             "Cargo.toml" | "go.mod" | "go.work.sum" | "pyproject.toml" => {
-                return unknown("docs/lock-files.md lists the files to name");
+                return unknown("docs/guides/lock-files.md lists the files to name");
             }
             "go.sum" | "go.work" => Format::Go,
             name if name.ends_with("Cargo.lock") => Format::Cargo,

@@ -1,6 +1,6 @@
 //! COPY, ADD and WORKDIR: one new tree from files of a view.
 //!
-//! The rules are BuildKit's (`docs/containerfile.md`); in short:
+//! The rules are BuildKit's (`docs/reference/containerfile.md`); in short:
 //!
 //! ```text
 //! source           destination       result

@@ -54,7 +54,7 @@ pub fn rows<'a, T>(
     let parse = |(line, number): (&'a str, u32)| {
         row(&Vec::from_iter(line.split('\t'))).ok_or_else(|| {
             Failure::failed(format!("{file}:{number}: this line is malformed")).hint(
-                "correct or delete it; docs/provenance.md lists the fields, which are separated by tabs",
+                "correct or delete it; docs/guides/provenance.md lists the fields, which are separated by tabs",
             )
         })
     };

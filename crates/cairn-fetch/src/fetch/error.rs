@@ -96,7 +96,9 @@ impl AttemptError {
                 format!("{self} (to send it the login that the project names, set {setting})")
             }
             Self::Status { code: 401 | 403, .. } if logins.header(url).is_none() => {
-                format!("{self} (you have no login for it: see docs/lock-files.md, \"Private indexes\")")
+                format!(
+                    "{self} (you have no login for it: see docs/guides/lock-files.md, \"Private indexes\")"
+                )
             }
             _ => self.to_string(),
         }

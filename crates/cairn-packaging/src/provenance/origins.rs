@@ -11,7 +11,7 @@ use std::path::Path;
 pub const FILE: &str = "provenance/origins.tsv";
 
 const HEADING: &str = "\
-# Who vouches for each source. Written by `cairn update --records`; see docs/provenance.md.
+# Who vouches for each source. Written by `cairn update --records`; see docs/guides/provenance.md.
 # SHA256 <tab> kind <tab> file <tab> evidence; if signed, also <tab> key <tab> SHA256 of the signature
 ";
 

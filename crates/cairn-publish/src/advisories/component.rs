@@ -1,4 +1,4 @@
-//! What an SBOM says about patches. `docs/scanning.md` describes its fields.
+//! What an SBOM says about patches. `docs/guides/scanning.md` describes its fields.
 
 use cairn_core::json::Value;
 use cairn_core::text::cve_numbers;

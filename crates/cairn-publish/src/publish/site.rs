@@ -70,7 +70,9 @@ fn team(root: &Path) -> Result<Team> {
     };
     let text = decode(&bytes).map_err(doing("read catalogue.toml"))?;
     cairn_trust::toml::read(text).map_err(|why| {
-        Failure::failed("cannot read catalogue.toml").cause(why).hint("docs/publishing.md, \"The catalogue\"")
+        Failure::failed("cannot read catalogue.toml")
+            .cause(why)
+            .hint("docs/guides/publishing.md, \"The catalogue\"")
     })
 }
 

@@ -72,7 +72,7 @@ pub struct Build {
     /// Print what would be built and for how long; build nothing
     #[arg(long, conflicts_with = "update")]
     pub dry_run: bool,
-    /// Let other machines build, behind a server that speaks the Remote Execution API (docs/farm.md)
+    /// Let other machines build, behind a server that speaks the Remote Execution API (docs/guides/farm.md)
     #[arg(long, value_name = "ADDRESS", conflicts_with = "engine")]
     pub remote: Option<String>,
     /// How long the server lets one package build; 0 for the server's default

@@ -91,7 +91,7 @@ pub struct Update {
     /// Only add the missing snapshot of each Debian source to mirrors.tsv
     #[arg(long, conflicts_with_all = ["write", "commit", "fixes", "to", "lock"])]
     pub mirrors: bool,
-    /// Only record where each source comes from, and check its generated files (docs/provenance.md)
+    /// Only record where each source comes from, and check its generated files (docs/guides/provenance.md)
     #[arg(long, value_name = "KIND", value_parser = ["all", "origins", "generated"])]
     #[arg(num_args = 0..=1, require_equals = true, default_missing_value = "all")]
     #[arg(conflicts_with_all = ["write", "commit", "fixes", "to", "lock", "mirrors"])]

@@ -78,7 +78,8 @@ fn warn_of_address(place: &str, signed: &str, output: Output) {
 fn mention_indexes(summary: &Summary, output: Output) {
     let advice = "some tags have two platforms. If your nginx lines say `try_files $uri.manifest =404;`, those tags \
                   give 404. Replace that line with `try_files $uri.manifest $uri =404; \
-                  default_type application/vnd.oci.image.index.v1+json;`, or copy the lines in docs/publishing.md";
+                  default_type application/vnd.oci.image.index.v1+json;`, \
+                  or copy the lines in docs/guides/publishing.md";
     if summary.has_first_index {
         output.warn(advice);
     } else if summary.has_indexes {

@@ -74,7 +74,7 @@ pub fn run(workspace: &Workspace, args: &Test, output: Output) -> Result<()> {
     Err(if exists(&engine, test) {
         failure.suggest(format!("log {test}   or   cairn shell {test}"))
     } else {
-        failure.hint(format!("write packages/{package}/{file}: docs/packaging.md has an example"))
+        failure.hint(format!("write packages/{package}/{file}: docs/guides/packaging.md has an example"))
     })
 }
 

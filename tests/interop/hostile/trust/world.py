@@ -109,7 +109,7 @@ def dump(value):
 
 
 def vote(**changes):
-    """A reproduction; `changes` by the names of docs/trust.md."""
+    """A reproduction; `changes` by the names of docs/reference/trust.md."""
     facts = dict(role="reproducer", name=NAME, version=VERSION, definition=DEFINITION, platform=PLATFORM,
                  engine="embedded", cpu="GenuineIntel", distribution="debian-12", kernel="6.12")
     outer = dict(reference=f"registry.example/cairn/{NAME}:{VERSION}", image=IMAGE, timestamp=NOW - 5 * DAY)
