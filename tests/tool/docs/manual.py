@@ -20,6 +20,6 @@ def commands(text: str) -> list[str]:
 
 
 def mentions(text: str) -> list[str]:
-    """The arguments of every cairn command, including those in running text."""
-    lines = commands(text) + re.findall(r"`(cairn [^`]+)`", text)
+    """The arguments of every cairn command, including those in running text and in transcripts."""
+    lines = commands(text) + re.findall(r"`(cairn [^`]+)`", text) + re.findall(r"(?m)^\$ (cairn .*)", text)
     return [arguments for line in lines for arguments in re.findall(r"(?:^|&& )cairn ([^|&>\\]+)", line)]
