@@ -19,20 +19,20 @@ HASH_LINE = re.compile(r"^(bin/sha256 (\S+)) ([0-9a-f]{64})$", re.M)
 ROWS = [
     ("bin/seed", "turns pairs of hex digits into bytes; the only file that is not text", ["hex0.hex0"]),
     ("bin/hex0", "the same, made by itself from its listing", []),
-    ("bin/hex1", "names places, computes the distances between them, reports mistakes", ["hex1.hex0"]),
+    ("bin/hex1", "has labels, computes offsets and reports errors", ["hex1.hex0"]),
     ("bin/asm", "knows the CPU's instructions by name", ["asm.hex1"]),
     ("bin/scc", "compiles expressions, functions and structures: Small C", ["scc.asm"]),
     ("bin/run", "starts one command after another and stops at the first failure", ["cc/lib.c", "tools/run.c"]),
-    ("bin/sha256", "proves a file", ["tools/sha256.c"]),
-    ("bin/unbz2", "undoes bzip2", ["tools/stream.c", "tools/unbz2.c"]),
+    ("bin/sha256", "checks the hash of a file", ["tools/sha256.c"]),
+    ("bin/unbz2", "decompresses bzip2", ["tools/stream.c", "tools/unbz2.c"]),
     ("bin/untar", "unpacks an archive", ["tools/untar.c"]),
     ("bin/patch", "applies our changes to upstream's files", ["tools/patch.c"]),
     ("bin/cc", "compiles the C that tcc is written in: a preprocessor, types, 64 bits, floats, a linker",
      ["cc/*.c"]),
-    ("bin/tcc1", "compiles C99, an assembler and archives; made by cc",
+    ("bin/tcc1", "compiles C99, assembles and writes archives; made by cc",
      ["libc/*.c", "libc/include/**/*.h", "config/config.h", "patches/*.patch"]),
     ("bin/tcc2", "the same, made by itself", []),
-    ("bin/tcc", "the same once more: tcc2 and tcc are one file, the fixed point", []),
+    ("bin/tcc", "the same once more: tcc2 and tcc are identical, a fixed point", []),
     ("libtcc1.a", "what tcc's programs need at run time", []),
 ]
 SCRIPTS = ["Containerfile", "stage0.run"]
@@ -42,7 +42,7 @@ SCRIPTS = ["Containerfile", "stage0.run"]
 IMAGE_ROWS = [
     ("bin/cp", "copies a file (not in the image)", ["install.run", "tools/entry.c", "tools/cp.c"]),
     ("bin/mkdir", "makes directories", ["tools/mkdir.c"]),
-    ("rootfs/bin/ungz", "undoes gzip", ["tools/ungz.c"]),
+    ("rootfs/bin/ungz", "decompresses gzip", ["tools/ungz.c"]),
     *((f"rootfs/bin/{name}", "as above, by tcc", []) for name in ("run", "sha256", "unbz2", "untar", "patch")),
 ]
 
@@ -173,7 +173,7 @@ def table(steps):
     yield f"| seed to tcc | the files above, and scripts of {lines['scripts']} lines | {to_tcc:,} | | | |"
     yield from (row(name, what, steps[name], lines[name]) for name, what, _ in IMAGE_ROWS)
     whole = sum(step.seconds for step in steps.values())
-    yield (f"| all | unpacking, patching, copying, proving {steps['rest'].seconds:.2f} s | "
+    yield (f"| all | unpacking, patching, copying, checking {steps['rest'].seconds:.2f} s | "
            f"{sum(lines.values()):,} | | | {whole:.2f} |")
 
 
