@@ -33,7 +33,7 @@ pub struct Ended {
 
 pub struct Failure {
     pub what: String,
-    /// The server has the result, but not its bytes.
+    /// The server has lost or damaged a file.
     pub damaged: bool,
 }
 
@@ -111,6 +111,10 @@ pub async fn run(
         if response.cached_result && result.exit_code != 0 && !again {
             again = true;
             continue;
+        }
+        if result.exit_code != 0 && is_program_damaged(connection, job).await? {
+            let what = "the server's copy of the worker program is damaged".to_owned();
+            return Err(Failure { what, damaged: true });
         }
         match fetch(connection, job, &result).await {
             // A command that fails says why, unless somebody ends it or its machine.
@@ -236,6 +240,14 @@ async fn follow(
         };
     }
     Ok(None)
+}
+
+/// The program checks its other inputs. If it is damaged itself, it may fail in any way.
+async fn is_program_damaged(connection: &Connection, job: &Job) -> Result<bool, Status> {
+    let Some(program) = job.program() else { return Ok(false) };
+    make(&job.to).await?;
+    let copy = storage::download(connection, &program.digest(), &job.to.join(".program")).await;
+    Ok(matches!(copy, Err(Lost::Damaged(_))))
 }
 
 /// Brings the outputs; gives what the command said.

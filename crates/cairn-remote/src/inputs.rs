@@ -32,7 +32,7 @@ pub fn root(inputs: &[Input]) -> (api::Digest, Vec<Blob>) {
 fn encode(node: &Directory<'_>, blobs: &mut Vec<Blob>) -> api::Digest {
     let mut directory = api::Directory::default();
     for (name, input) in &node.files {
-        let digest = api::Digest { hash: input.hash.hex(), size_bytes: input.size };
+        let digest = input.digest();
         blobs.push(Blob { digest: digest.clone(), content: Content::File(input.file.clone()) });
         directory.files.push(api::FileNode {
             name: (*name).to_owned(),

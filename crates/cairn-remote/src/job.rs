@@ -1,5 +1,6 @@
 //! What is to be done elsewhere, as a line of JSON.
 
+use bazel_remote_apis::build::bazel::remote::execution::v2 as api;
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use std::path::PathBuf;
@@ -54,9 +55,19 @@ impl Job {
             operation: text("operation"),
         })
     }
+
+    /// The input that the command runs.
+    pub fn program(&self) -> Option<&Input> {
+        let path = self.command.first()?.trim_start_matches("./");
+        self.inputs.iter().find(|input| input.path == path)
+    }
 }
 
 impl Input {
+    pub fn digest(&self) -> api::Digest {
+        api::Digest { hash: self.hash.hex(), size_bytes: self.size }
+    }
+
     fn read(value: &Value) -> Option<Input> {
         Some(Input {
             path: value.get("path")?.as_str()?.to_owned(),
