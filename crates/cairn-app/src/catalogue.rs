@@ -10,7 +10,7 @@ use cairn_core::index::Index;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::platform::Platform;
-use cairn_core::tree::{Name, read_text};
+use cairn_core::tree::{Name, PACKAGE_NAMES, read_text};
 use cairn_core::url::is_url;
 use cairn_fetch::image::{document, evidence};
 use cairn_trust::gate::{Accept, Gate};
@@ -19,7 +19,6 @@ use cairn_trust::pins;
 use cairn_trust::publisher::Publisher;
 
 use crate::indexes::Documents;
-use crate::pin::PACKAGE_NAMES;
 use crate::publishers::Publishers;
 use crate::settings::Settings;
 use crate::verdicts;

@@ -39,7 +39,6 @@ use document::Use;
 use original::Original;
 use outcome::Remark;
 pub use outcome::{Outcome, Remarks};
-pub use package_names::PACKAGE_NAMES;
 use package_names::{Match, Replacement};
 use pinned::Pinned;
 use project::Project;

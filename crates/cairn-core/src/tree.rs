@@ -46,6 +46,9 @@ pub use read::{MAX_TEXT, read_text};
 pub use recipe::LazyRecipe;
 pub use summary::summary;
 
+/// Other systems' names for the packages, at the top of a tree and of a published directory.
+pub const PACKAGE_NAMES: &str = "package-names.tsv";
+
 /// All packages.
 #[derive(Debug, Default)]
 pub struct Tree {

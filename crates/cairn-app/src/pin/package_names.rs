@@ -6,9 +6,6 @@
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::Name;
 
-/// The file's name, at the top of a package tree and of a published directory.
-pub const PACKAGE_NAMES: &str = "package-names.tsv";
-
 const BUILT_IN: &str = include_str!("../../../../package-names.tsv");
 
 /// How far a replacement can be relied on.
@@ -58,6 +55,7 @@ fn list(column: &str) -> impl Iterator<Item = &str> {
 mod tests {
     use super::*;
     use crate::pin::tests::{packages_in, tree};
+    use cairn_core::tree::PACKAGE_NAMES;
 
     #[test]
     fn the_table_covers_every_package_and_names_no_other() {

@@ -5,6 +5,7 @@ pub mod plan;
 mod poetry;
 pub mod requirements;
 mod select;
+mod selector;
 mod uv;
 mod version;
 

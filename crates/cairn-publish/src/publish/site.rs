@@ -7,6 +7,7 @@ use crate::repository::Repository;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::{decode, redact};
+use cairn_core::tree::PACKAGE_NAMES;
 use cairn_core::url::is_http;
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
@@ -49,10 +50,10 @@ fn fingerprints(trust: &Trust) -> impl Iterator<Item = Digest> {
 
 /// Publishes the table by which `cairn pin` translates other systems' package names, if the tree has one.
 pub fn copy_names(root: &Path, directory: &Directory) -> std::result::Result<(), Error> {
-    const FILE: &str = "package-names.tsv";
+    let path = root.join(PACKAGE_NAMES);
     // A link could publish any file of this machine.
-    if root.join(FILE).symlink_metadata().is_ok_and(|meta| meta.is_file()) {
-        directory.put(FILE, &std::fs::read(root.join(FILE)).map_err(Error::Read)?)?;
+    if path.symlink_metadata().is_ok_and(|meta| meta.is_file()) {
+        directory.put(PACKAGE_NAMES, &std::fs::read(path).map_err(Error::Read)?)?;
     }
     Ok(())
 }

@@ -1,13 +1,13 @@
 //! Install commands become pinned COPY lines, and the package manager's other commands disappear.
 
-use cairn_core::tree::Name;
+use cairn_core::tree::{Name, PACKAGE_NAMES};
 
 use super::Stage;
+use crate::pin::is_in;
 use crate::pin::line::Line;
 use crate::pin::package_manager::{self, Request};
 use crate::pin::package_names::Match;
 use crate::pin::shell::{Command, Token};
-use crate::pin::{PACKAGE_NAMES, is_in};
 
 /// Packages whose replacement lacks something in particular.
 const DIFFERENCES: [(&str, &str); 4] = [

@@ -5,7 +5,7 @@
 use super::marker::{Enabled, Environment};
 use super::plan::Choice;
 use super::requirements::Requirement;
-use super::select::{Selection, Selector};
+use super::selector::{Selection, Selector};
 use super::version::{numbers, satisfies};
 use super::{Dependencies, Distribution, Error, Extras, PythonLock, normal_name, parse_toml};
 use serde::Deserialize;

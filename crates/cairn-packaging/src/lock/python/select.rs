@@ -5,27 +5,10 @@
 use super::marker::{self, Enabled, Environment, for_each_python};
 use super::plan::{Choice, List, Origin, Plan};
 use super::poetry::{self, MAIN};
+use super::selector::{Selection, Selector};
 use super::version::numbers;
 use super::{Distribution, Error, Extras, Markers, PythonLock, normal_name, uv};
 use std::collections::BTreeSet;
-
-/// What to install. An extra or a group comes with the main dependencies.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Selection<'a> {
-    Main,
-    Extra(&'a str),
-    Group(&'a str),
-    /// A member of uv's workspace.
-    Package(&'a str),
-}
-
-/// How a format says what to install.
-pub(super) trait Selector {
-    /// All but [`Selection::Main`].
-    fn selections(&self) -> BTreeSet<Selection<'_>>;
-
-    fn choose(&self, selection: Selection<'_>, environment: &Environment<'_>) -> Result<Choice, Error>;
-}
 
 impl PythonLock {
     /// Whether this is a lock file of Poetry 1, which leaves the groups to `pyproject.toml`.

@@ -2,7 +2,7 @@
 
 use super::marker::{Enabled, Environment};
 use super::plan::{Choice, Origin};
-use super::select::{Selection, Selector};
+use super::selector::{Selection, Selector};
 use super::{Distribution, Error, Provenance, PythonLock};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
