@@ -161,7 +161,10 @@ impl<'a> Pinner<'a> {
     /// Why a plain base image with glibc must stay, although it has a replacement.
     fn reason_to_stay(&self, document: &Document, image: &Use<'_>) -> Option<String> {
         let original = Original::of(&image.name)?;
-        let stage = image.base_of.filter(|_| is_in("base cc debian ubuntu", &original.name))?;
+        if !is_in("base cc debian ubuntu", &original.name) {
+            return None;
+        }
+        let stage = image.base_of?;
         let is_foreign = |other: &Use<'_>| {
             let name = &other.name;
             let is_ours = self.publisher_of(other).is_some() || name.starts_with("pallet/");
@@ -176,14 +179,16 @@ impl<'a> Pinner<'a> {
         if let Some(builder) = document.builders_for(stage).find(is_foreign) {
             return Some(format!("what is built on {} may need its glibc", builder.name));
         }
-        // With a digest it builds as it is, so it only moves if all its packages can.
-        let commands =
-            document.lines_from(stage).flat_map(|line| &line.commands).filter(|_| image.digest.is_some());
+        let commands = document.lines_from(stage).flat_map(|line| &line.commands);
         let missing: Vec<_> = commands
             .flat_map(package_manager::installed)
             .filter(|name| self.replacement(name).is_none())
             .collect();
-        (!missing.is_empty()).then(|| format!("the publisher has no {}", missing.join(", ")))
+        // With a digest it builds as it is, so it only moves if all its packages can.
+        if image.digest.is_some() && !missing.is_empty() {
+            return Some(format!("the publisher has no {}", missing.join(", ")));
+        }
+        None
     }
 
     /// What replaces a package of Alpine or Debian. The last resort is the publisher's package of the same name.

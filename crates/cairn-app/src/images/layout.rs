@@ -43,7 +43,9 @@ fn select(index: &Index, tag: Option<&str>) -> Option<Digest> {
     };
     let mut tagged = index.manifests.iter().filter(has_tag).map(Descriptor::digest);
     match tagged.next() {
-        Some(first) => first.filter(|_| tagged.all(|other| other == first)),
-        None => index.only_digest().filter(|_| tag.is_none()),
+        Some(first) if tagged.all(|other| other == first) => first,
+        None if tag.is_none() => index.only_digest(),
+        // The tag names several images, or none.
+        _ => None,
     }
 }

@@ -96,7 +96,7 @@ impl<'a> Downloader<'a> {
         {
             return Ok(*digest);
         }
-        self.search(wanted, Some(digest), |found| Ok((found == *digest).then_some(found)))
+        self.search(wanted, Some(digest), |found| Ok(if found == *digest { Some(found) } else { None }))
     }
 
     /// The same if `hash` is not that of the download itself. `check` returns `None` for the wrong file.

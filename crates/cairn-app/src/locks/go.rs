@@ -31,10 +31,14 @@ struct Part<'a> {
 impl Part<'_> {
     /// Its place in a proxy, where a capital letter is written as `!` and the small one.
     fn path(&self) -> String {
-        let path = format!("{}/@v/{}.{}", self.module, self.version, self.extension);
-        path.chars()
-            .flat_map(|c| c.is_ascii_uppercase().then_some('!').into_iter().chain(c.to_lowercase()))
-            .collect()
+        let mut path = String::new();
+        for c in format!("{}/@v/{}.{}", self.module, self.version, self.extension).chars() {
+            if c.is_ascii_uppercase() {
+                path.push('!');
+            }
+            path.extend(c.to_lowercase());
+        }
+        path
     }
 }
 
@@ -56,9 +60,8 @@ pub(super) fn add(lock: &LockFile<'_>, mut downloader: Downloader<'_>, mount: &m
     {
         read_sums(text, &mut sums).map_err(|why| format!("{path}: {why}"))?;
     }
-    if let Some(named) =
-        lock.companion("go.mod").filter(|_| lock.path.ends_with(".sum")).and_then(all_required)
-    {
+    let is_single_module = lock.path.ends_with(".sum");
+    if is_single_module && let Some(named) = lock.companion("go.mod").and_then(all_required) {
         sums.retain(|part, _| part.extension == "mod" || named.contains(&(part.module, part.version)));
     }
     let (proxies, store) = (Proxies::of_user(&mut downloader.logins), downloader.packager.store);
@@ -71,7 +74,8 @@ pub(super) fn add(lock: &LockFile<'_>, mut downloader: Downloader<'_>, mount: &m
                 let (content, _) = digest::copy(file, io::sink())?;
                 (format!("{}  go.mod\n", content.hex()), store.source_path(&content))
             };
-            Ok((Hash::Sha256(Digest::of(listing.as_bytes())) == *hash).then_some(path))
+            let found = Hash::Sha256(Digest::of(listing.as_bytes()));
+            Ok(if found == *hash { Some(path) } else { None })
         })
     })?;
     for ((part, _), file) in sums.iter().zip(files) {
@@ -96,7 +100,11 @@ fn read_sums<'a>(text: &'a str, sums: &mut BTreeMap<Part<'a>, Hash>) -> Result<(
         };
         let (version, extension) = version.strip_suffix("/go.mod").map_or((version, "zip"), |it| (it, "mod"));
         let hash = hash.strip_prefix("h1:").and_then(|hash| Hash::from_integrity(&format!("sha256-{hash}")));
-        let hash = hash.filter(|_| module.split('/').chain([version]).all(is_name)).ok_or_else(invalid)?;
+        let hash = hash.ok_or_else(invalid)?;
+        // Both become parts of a path.
+        if !module.split('/').chain([version]).all(is_name) {
+            return Err(invalid());
+        }
         if sums.insert(Part { module, version, extension }, hash.clone()).is_some_and(|other| other != hash) {
             return Err(format!("{module} {version} has two different hashes"));
         }
@@ -109,9 +117,11 @@ fn all_required(manifest: &str) -> Option<BTreeSet<(&str, &str)>> {
     let directives = directives(manifest);
     let go = directives.iter().find(|words| words[0] == "go")?.get(1)?;
     let minor: u32 = go.split(|c: char| !c.is_ascii_digit()).nth(1)?.parse().ok()?;
+    if minor < 17 {
+        return None;
+    }
     let pairs = directives.iter().filter(|words| matches!(words[0], "require" | "replace"));
-    (minor >= 17)
-        .then(|| pairs.filter_map(|words| words.last_chunk()).map(|[path, at]| (*path, *at)).collect())
+    Some(pairs.filter_map(|words| words.last_chunk()).map(|[path, at]| (*path, *at)).collect())
 }
 
 /// The words of each directive in go.mod or go.work. Those in a block get its keyword.

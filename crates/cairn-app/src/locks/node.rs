@@ -27,10 +27,12 @@ pub(super) struct Archive {
 impl Archive {
     pub fn new(name: &str, version: Option<&str>, url: &str, hash: Option<Hash>) -> Attempt<Archive> {
         let is_file = is_http(url) && !url.ends_with(".git") || url.is_empty();
-        match hash.filter(|_| is_file) {
-            Some(hash) => Ok(Archive { name: name.into(), version: version.map(Into::into), url: url.into(), hash }),
+        match hash {
+            Some(hash) if is_file => {
+                Ok(Archive { name: name.into(), version: version.map(Into::into), url: url.into(), hash })
+            }
             None if is_file && version.is_some() => Err(format!("{name} has no hash: lock the project again").into()),
-            None => Err(format!(
+            _ => Err(format!(
                 "{name} ({}) is not an archive with a hash: commit the output of npm pack, and depend on that file",
                 url.split('?').next().unwrap_or(url)
             )
@@ -113,7 +115,7 @@ impl<'a> Registries<'a> {
         let is_own = self.downloader.logins.trusts(url) || registry.is_some_and(|base| url.starts_with(base));
         let (own, public) = if is_own { (url.as_str(), "") } else { ("", url.as_str()) };
         let usual = registry.map(|base| format!("{base}/{path}")).filter(|usual| usual != url);
-        let place = |url: &str| is_http(url).then(|| Place::Url(url.to_owned()));
+        let place = |url: &str| if is_http(url) { Some(Place::Url(url.to_owned())) } else { None };
         let mut places = Vec::from_iter(place(own).into_iter().chain(usual.as_deref().and_then(place)));
         if fetcher.registries.contains_key(&Registry::Npm) {
             places.insert(0, default);

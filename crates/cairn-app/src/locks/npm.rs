@@ -25,12 +25,8 @@ pub(super) fn add(file: &LockFile<'_>, downloader: Downloader<'_>, mount: &mut M
     let specifiers: BTreeSet<&str> = packages.iter().flat_map(|(_, package)| specifiers(package)).collect();
     let archives = modules.iter().map(|Module { name, version, resolved, integrity, .. }| {
         let is_direct = !resolved.is_empty() && specifiers.contains(resolved.as_str());
-        Archive::new(
-            name,
-            (!is_direct).then_some(version.as_str()),
-            resolved,
-            Hash::from_integrity(integrity),
-        )
+        let version = if is_direct { None } else { Some(version.as_str()) };
+        Archive::new(name, version, resolved, Hash::from_integrity(integrity))
     });
     let archives = all(archives)?;
     let hashes = Registries::new(file, downloader)?.download(&archives)?;

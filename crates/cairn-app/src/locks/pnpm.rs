@@ -138,7 +138,8 @@ impl Package {
         let (name, version) = split_name(bare(key).trim_start_matches('/'));
         let is_released = self.name.is_none() && version.starts_with(|c: char| c.is_ascii_digit());
         let name = self.name.as_deref().unwrap_or(name);
-        Archive::new(name, is_released.then_some(version), tarball, Hash::from_integrity(integrity))
+        let version = if is_released { Some(version) } else { None };
+        Archive::new(name, version, tarball, Hash::from_integrity(integrity))
     }
 }
 

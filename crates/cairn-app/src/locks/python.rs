@@ -136,7 +136,10 @@ fn add_lists(plan: &Plan, files: &Files, options: &PipOptions, mount: &mut Mount
         mount.add_text(&format!("{name}.txt"), &format!("{head}{}", list.render(plain)))?;
     }
     let requested = plan.main.render(|position, request| line(position, request.as_ref()?));
-    let others = plan.main.render(|position, request| plain(position, request).filter(|_| request.is_none()));
+    let others = plan.main.render(|position, request| match request {
+        Some(_) => None,
+        None => plain(position, request),
+    });
     mount.add_text("constraints.txt", &others)?;
     mount.add_text("requirements.txt", &format!("{head}{requested}--constraint constraints.txt\n"))
 }

@@ -98,9 +98,13 @@ impl Entry<'_> {
         let (name, range) = split_name(self.pattern);
         let (name, range) = range.strip_prefix("npm:").map_or((name, range), split_name);
         let (url, sha1) = self.resolved.split_once('#').unwrap_or((self.resolved, ""));
-        let hash = Hash::from_integrity(self.integrity)
-            .or(Hash::from_hex("sha1", sha1).filter(|_| sha1.len() == 40));
-        Archive::new(name, (is_http(url) && !range.contains('/')).then_some(self.version), url, hash)
+        let hash = match Hash::from_integrity(self.integrity) {
+            // Old lock files have only the SHA-1 at the end of the URL.
+            None if sha1.len() == 40 => Hash::from_hex("sha1", sha1),
+            hash => hash,
+        };
+        let is_released = is_http(url) && !range.contains('/');
+        Archive::new(name, if is_released { Some(self.version) } else { None }, url, hash)
     }
 }
 

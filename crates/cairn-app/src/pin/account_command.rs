@@ -58,7 +58,7 @@ impl<'a> AccountCommand<'a> {
                 parsed.operands.push(word);
             }
         }
-        (!parsed.operands.is_empty()).then_some(parsed)
+        if parsed.operands.is_empty() { None } else { Some(parsed) }
     }
 
     fn add(

@@ -64,8 +64,10 @@ impl Project {
             let (_, first) = SINCE_PYTHON_3_13.iter().find(|(known, _)| *known == name)?;
             let is_too_old =
                 versions::compare(python, "3.13").is_ge() && versions::compare(&version, first).is_lt();
-            is_too_old
-                .then(|| format!("{name} {version} predates Python 3.13: update it to {first} or later"))
+            if !is_too_old {
+                return None;
+            }
+            Some(format!("{name} {version} predates Python 3.13: update it to {first} or later"))
         };
         let in_dockerfile = dockerfile.split_whitespace().filter_map(|word| {
             let word = word.replace(['"', '\''], "").to_lowercase();
@@ -79,10 +81,11 @@ impl Project {
         let (_, text) = self.files("gradle/wrapper/gradle-wrapper.properties").pop_first()?;
         let gradle = text.split("/gradle-").skip(1).find_map(versions::leading)?;
         let first = if versions::compare(java, "25").is_ge() { "9.1.0" } else { "8.5" };
+        if versions::compare(gradle, first).is_ge() {
+            return None;
+        }
         let remedy = format!("run ./gradlew wrapper --gradle-version {first}");
-        versions::compare(gradle, first)
-            .is_lt()
-            .then(|| format!("Gradle {gradle} does not support Java {java}: {remedy}"))
+        Some(format!("Gradle {gradle} does not support Java {java}: {remedy}"))
     }
 
     fn grpc_conflict(&self) -> Option<String> {
@@ -110,9 +113,9 @@ impl Project {
             }
             let has_workaround =
                 [dockerfile, &text].iter().any(|text| text.contains("openssl-legacy-provider"));
-            for (name, first) in SINCE_NODE_17.into_iter().filter(|_| !has_workaround) {
+            for (name, first) in SINCE_NODE_17 {
                 let version = dependency(name).unwrap_or_default().trim_start_matches(['^', '~']);
-                if versions::compare(version, first).is_lt() {
+                if versions::compare(version, first).is_lt() && !has_workaround {
                     conflicts.push(format!(
                         "{name} {version} fails on Node {node}: update it to {first} or later"
                     ));

@@ -158,11 +158,12 @@ impl Document {
             let text = self.expanded(word);
             let (name, digest) = text.split_once('@').unwrap_or((&text, ""));
             if text != "scratch" && self.stage(index, word).is_none() {
+                let is_base = *word == self.recipe.stages[index].base;
                 uses.push(Use {
                     word,
                     name: name.to_owned(),
                     digest: digest.parse().ok(),
-                    base_of: (*word == self.recipe.stages[index].base).then_some(index),
+                    base_of: if is_base { Some(index) } else { None },
                 });
             }
         }

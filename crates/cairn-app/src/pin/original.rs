@@ -83,7 +83,9 @@ impl Original {
             }
             _ => return None,
         };
-        let version = version.filter(|_| !is_in("base static", software) && name != "buildpack-deps");
+        // A distribution's version cannot be compared with ours.
+        let is_distribution = is_in("base static", software) || name == "buildpack-deps";
+        let version = if is_distribution { None } else { version };
         Some(Original {
             family,
             name: name.to_owned(),
@@ -120,7 +122,9 @@ impl Original {
         let is_stagex_package = self.family == Family::Stagex && !self.name.starts_with("pallet-");
         let mut names = Vec::new();
         if is_stagex_package {
-            names.extend(for_building.then_some(dev));
+            if for_building {
+                names.push(dev);
+            }
             names.extend(["core", "user", "pallet", "bootstrap"].map(|group| format!("{group}/{software}")));
         } else {
             // stagex's pallets run as root and have their tools.

@@ -30,7 +30,7 @@ impl Request<'_> {
             return None;
         }
         if !is_in("apk apt apt-get aptitude", command.program()) {
-            return is_housekeeping(command).then_some(Request::Housekeeping);
+            return if is_housekeeping(command) { Some(Request::Housekeeping) } else { None };
         }
         let (mut words, mut operands) = (command.words[1..].iter(), Vec::new());
         while let Some(word) = words.next() {
@@ -47,11 +47,9 @@ impl Request<'_> {
             "del" | "remove" | "purge" | "autoremove" | "autopurge" => {
                 Some(Request::Remove(packages.to_vec()))
             }
-            verb => is_in(
-                "update upgrade dist-upgrade full-upgrade cache clean autoclean dist-clean distclean",
-                verb,
-            )
-            .then_some(Request::Housekeeping),
+            "update" | "upgrade" | "dist-upgrade" | "full-upgrade" | "cache" | "clean" | "autoclean"
+            | "dist-clean" | "distclean" => Some(Request::Housekeeping),
+            _ => None,
         }
     }
 }

@@ -10,8 +10,10 @@ use super::{is_in, pallets};
 
 /// The dotted number that a text begins with.
 pub fn leading(text: &str) -> Option<&str> {
-    let number = text.split(|c: char| !c.is_ascii_digit() && c != '.').next()?.trim_end_matches('.');
-    number.starts_with(|c: char| c.is_ascii_digit()).then_some(number)
+    if !text.starts_with(|c: char| c.is_ascii_digit()) {
+        return None;
+    }
+    Some(text.split(|c: char| !c.is_ascii_digit() && c != '.').next()?.trim_end_matches('.'))
 }
 
 pub fn numbers(version: &str) -> Vec<u64> {
@@ -35,10 +37,12 @@ pub fn of_move(package: &Name, original: &Original, version: &str) -> Option<Rem
     let software = original.software.as_str();
     let Some(wanted) = &original.version else {
         let is_versioned = original.family != Family::Stagex && !is_in("base static", software);
-        return is_versioned.then(|| {
-            let risk = consequence(software, Ordering::Less);
-            Remark::Warning(format!("{package} has version {version}; if the old image was newer, {risk}"))
-        });
+        if !is_versioned {
+            return None;
+        }
+        let risk = consequence(software, Ordering::Less);
+        let warning = format!("{package} has version {version}; if the old image was newer, {risk}");
+        return Some(Remark::Warning(warning));
     };
     of_change(package, wanted, version)
 }
@@ -46,8 +50,9 @@ pub fn of_move(package: &Name, original: &Original, version: &str) -> Option<Rem
 /// The same for a publisher's new image. An update within a pallet's series needs no remark.
 pub fn of_update(package: &Name, old: &str, new: &str) -> Option<Remark> {
     let is_new_series = compare(new, &series(pallets::software(package), old)).is_ne();
-    of_change(package, old, new)
-        .filter(|_| compare(new, old).is_lt() || is_new_series && package.group() == "pallet")
+    let is_downgrade = compare(new, old).is_lt();
+    let is_major_update = is_new_series && package.group() == "pallet";
+    if is_downgrade || is_major_update { of_change(package, old, new) } else { None }
 }
 
 fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> {

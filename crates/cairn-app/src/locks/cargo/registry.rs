@@ -24,9 +24,9 @@ pub(super) struct Other<'a> {
 
 impl<'a> Other<'a> {
     pub fn find(lock: &LockFile<'_>, index: &'a str) -> Other<'a> {
-        let in_environment = env::vars_os().find_map(|(variable, value)| {
+        let in_environment = env::vars_os().filter(|(_, value)| value == index).find_map(|(variable, _)| {
             let name = variable.to_str()?.strip_prefix("CARGO_REGISTRIES_")?.strip_suffix("_INDEX")?;
-            (value == index).then(|| name.to_lowercase().replace('_', "-"))
+            Some(name.to_lowercase().replace('_', "-"))
         });
         let in_home = |file| name_in(&fs::read_to_string(cargo_home()?.join(file)).ok()?, index);
         let in_project = |file| name_in(&lock.settings(&format!(".cargo/{file}")), index);
@@ -49,8 +49,10 @@ impl<'a> Other<'a> {
     pub fn download(&self, package: &Crate, hash: &Hash) -> Attempt<PathBuf> {
         let checksum = if let Hash::Sha256(digest) = hash { Some(digest) } else { None };
         let release = package.release();
-        let cached =
-            || cached_crate(&format!("{release}.crate"), checksum).filter(|_| !release.contains('/'));
+        if release.contains('/') {
+            return Err(format!("{release} is not a crate's name and version").into());
+        }
+        let cached = || cached_crate(&format!("{release}.crate"), checksum);
         if let Some(file) = cached() {
             return Ok(file);
         }
@@ -70,5 +72,7 @@ impl<'a> Other<'a> {
 fn name_in(settings: &str, index: &str) -> Option<String> {
     let settings: toml::Table = settings.parse().ok()?;
     let mut registries = settings.get("registries")?.as_table()?.iter();
-    registries.find_map(|(name, registry)| (registry.get("index")?.as_str()? == index).then(|| name.clone()))
+    let (name, _) = registries
+        .find(|(_, registry)| registry.get("index").and_then(toml::Value::as_str) == Some(index))?;
+    Some(name.clone())
 }

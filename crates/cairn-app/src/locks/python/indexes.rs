@@ -74,7 +74,9 @@ impl<'a> Indexes<'a> {
         }
         for Declared { name, url } in &all {
             downloader.logins.add_from_url(url);
-            if let Some([user, password]) = login(name).filter(|_| downloader.logins.trusts(url)) {
+            if downloader.logins.trusts(url)
+                && let Some([user, password]) = login(name)
+            {
                 downloader.logins.add_password(url, &user, &password);
             }
         }
@@ -148,9 +150,11 @@ impl<'a> Indexes<'a> {
     /// The pages for a project that a requirements file names.
     fn pages(&self, name: &str) -> Vec<String> {
         let PipOptions { index, extra_indexes, find_links, no_index, .. } = &self.options;
-        let indexes =
-            index.iter().chain(extra_indexes).filter(|_| !no_index).map(|url| project_page(url, name));
-        indexes.chain(find_links.iter().filter(|place| is_http(place)).cloned()).collect()
+        let links = find_links.iter().filter(|place| is_http(place)).cloned();
+        if *no_index {
+            return links.collect();
+        }
+        index.iter().chain(extra_indexes).map(|url| project_page(url, name)).chain(links).collect()
     }
 
     /// Finds the name for every hash. If one could be missing, an index could choose what is installed by omission.
@@ -178,7 +182,8 @@ impl<'a> Indexes<'a> {
         if self.uses_pips_index() {
             search("pip's index", &|| Ok(fetcher.pypi_files(&normal_name(name), &page)?))?;
         }
-        match files.iter().find_map(|file| file.hash.filter(|_| file.name.is_empty())) {
+        let mut not_found = files.iter().filter(|file| file.name.is_empty());
+        match not_found.find_map(|file| file.hash) {
             Some(hash) => Err(format!("no index has a file of {name} with {hash}{tried}").into()),
             None => Ok(files),
         }
@@ -239,7 +244,10 @@ fn users_indexes() -> Vec<Declared> {
         Settings::parse(&file.and_then(|file| fs::read_to_string(file).ok()).unwrap_or_default()).indexes();
     for variable in ["UV_INDEX_URL", "UV_EXTRA_INDEX_URL", "UV_DEFAULT_INDEX", "UV_INDEX"] {
         for word in env::var(variable).unwrap_or_default().split_whitespace() {
-            let (name, url) = word.split_once('=').filter(|_| !is_http(word)).unwrap_or(("", word));
+            let (name, url) = match word.split_once('=') {
+                Some(named) if !is_http(word) => named,
+                _ => ("", word),
+            };
             indexes.push(Declared { name: name.to_owned(), url: url.to_owned() });
         }
     }
@@ -250,8 +258,10 @@ fn users_indexes() -> Vec<Declared> {
 fn login(name: &str) -> Option<[String; 2]> {
     let upper = name.to_uppercase().replace(|c: char| !c.is_ascii_alphanumeric(), "_");
     let in_variables = ["UV_INDEX", "POETRY_HTTP_BASIC"].into_iter().find_map(|prefix| {
-        let login = ["USERNAME", "PASSWORD"].map(|part| env::var(format!("{prefix}_{upper}_{part}")).ok());
-        login.iter().any(Option::is_some).then(|| login.map(Option::unwrap_or_default))
+        match ["USERNAME", "PASSWORD"].map(|part| env::var(format!("{prefix}_{upper}_{part}")).ok()) {
+            [None, None] => None,
+            login => Some(login.map(Option::unwrap_or_default)),
+        }
     });
     in_variables.or_else(|| {
         let given = env::var_os("POETRY_CONFIG_DIR").map(PathBuf::from);

@@ -89,7 +89,8 @@ impl Entry {
         let (name, reference) = split_name(&self.resolution);
         let hash = self.checksum.split_once('/').and_then(|(_, hex)| Hash::from_hex("sha512", hex));
         let Some(release) = reference.strip_prefix("npm:") else {
-            return Archive::new(name, None, reference, hash.filter(|_| !reference.contains('#')));
+            let is_from_git = reference.contains('#');
+            return Archive::new(name, None, reference, if is_from_git { None } else { hash });
         };
         let (version, url) = release.split_once("::__archiveUrl=").unwrap_or((release, ""));
         if hash.is_none() && !self.conditions.is_empty() {

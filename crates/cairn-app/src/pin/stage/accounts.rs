@@ -60,7 +60,11 @@ impl Accounts {
         };
         self.claim(file, &command.name().value, &value);
         self.created.entry((file, value.clone())).or_insert_with(|| command.name().raw.clone());
-        id.map(|id| id.raw.clone()).or(counts_down.then_some(value))
+        match id {
+            Some(id) => Some(id.raw.clone()),
+            None if counts_down => Some(value),
+            None => None,
+        }
     }
 
     fn claim(&mut self, file: &'static str, name: &str, id: &str) {
@@ -84,7 +88,8 @@ impl Accounts {
             (Some(name), _) => Some(name.clone()),
             (None, "0") => Some("root".to_owned()),
             (None, "100") => Some("users".to_owned()),
-            (None, name) => name.parse::<u32>().is_err().then(|| group.raw.clone()),
+            (None, unknown_id) if unknown_id.parse::<u32>().is_ok() => None,
+            (None, _) => Some(group.raw.clone()),
         }
     }
 
@@ -117,7 +122,7 @@ impl Accounts {
             let group = self.group_name(&group).filter(|group| !is_in("sudo staff plugdev", group))?;
             commands.push(format!("addgroup {name} {group}"));
         }
-        (!commands.is_empty()).then_some(commands)
+        if commands.is_empty() { None } else { Some(commands) }
     }
 
     fn add_group(&mut self, command: &AccountCommand<'_>, id: Option<&Token>) -> String {
@@ -144,13 +149,18 @@ impl Accounts {
         };
         let has_home = if is_useradd { command.has("create-home") } else { !command.has("no-create-home") };
         let given = |names| command.get(names).map(|value| value.raw.clone());
+        let shell = match given("shell") {
+            // busybox would give a system account no shell.
+            None if is_useradd && is_system => Some("/bin/sh".to_owned()),
+            shell => shell,
+        };
         let options = [
             flag(" -S", is_system).to_owned(),
             flag(" -H", !has_home).to_owned(),
             option("-u", self.create(PASSWD, command, command.get("uid"))),
             option("-G", group),
             option("-h", given("home home-dir")),
-            option("-s", given("shell").or((is_useradd && is_system).then(|| "/bin/sh".to_owned()))),
+            option("-s", shell),
             option("-g", given("comment gecos")),
         ];
         commands.push(format!("adduser -D{} {name}", options.concat()));
@@ -188,7 +198,7 @@ impl Accounts {
         }
         let commands: Vec<_> =
             files.iter().map(|(name, files)| format!("sed -i '/^{name}:/d' {}", files.join(" "))).collect();
-        (!commands.is_empty()).then(|| format!("RUN {}", commands.join(" && ")))
+        if commands.is_empty() { None } else { Some(format!("RUN {}", commands.join(" && "))) }
     }
 }
 
@@ -250,10 +260,11 @@ impl Stage<'_, '_> {
         let mut changes = line.commands.iter().filter_map(AccountCommand::parse);
         // Such an account gets 1001, because node has 1000.
         let creates_account = changes.any(|command| !command.has("system uid gid"));
-        if let Some(word) = owner.filter(|_| self.was(Family::Distroless) && named.contains(&"nonroot")) {
+        let needs_nonroot = self.was(Family::Distroless) && named.contains(&"nonroot");
+        let needs_node = named.contains(&"node") || line.text.contains("/home/node") || creates_account;
+        if needs_nonroot && let Some(word) = owner {
             self.outcome.edits.replace(range(word.span()), "65532:65532");
-        } else if was_node && (named.contains(&"node") || line.text.contains("/home/node") || creates_account)
-        {
+        } else if was_node && needs_node {
             if self.is_on("pallet/node") && self.state.done.insert("node") {
                 self.setup.push(ADD_NODE.to_owned());
                 self.state.accounts.forget("user");

@@ -37,8 +37,8 @@ impl Stage<'_, '_> {
     fn stagex_user(&self) -> Option<String> {
         let was_unprivileged = is_in("core-busybox core-filesystem", &self.base()?.original.as_ref()?.name);
         let sets_user = self.document.lines_up_to(self.index).any(|line| matches!(line.kind, Kind::User(_)));
-        (was_unprivileged && self.index == self.document.target && !sets_user)
-            .then(|| "USER 1000:1000".to_owned())
+        let is_target = self.index == self.document.target;
+        if was_unprivileged && is_target && !sets_user { Some("USER 1000:1000".to_owned()) } else { None }
     }
 
     fn user(&self, base: &Pinned, original: &Original) -> Option<&'static str> {
@@ -53,8 +53,10 @@ impl Stage<'_, '_> {
         let is_overridden = !adds_run && first.is_some_and(|line| matches!(line.kind, Kind::User(_)));
         if original.is_nonroot() {
             Some("USER 65532:65532")
+        } else if differs && !is_overridden {
+            Some(ROOT)
         } else {
-            (differs && !is_overridden).then_some(ROOT)
+            None
         }
     }
 
@@ -67,9 +69,9 @@ impl Stage<'_, '_> {
             _ => None,
         });
         let differs = pallets::is_unprivileged(&base.package) || directory != "/";
+        let has_effect = differs && is_overridden != Some(true);
         // The line also creates the home directory of distroless's user.
-        (differs && is_overridden != Some(true) || original.is_nonroot())
-            .then(|| format!("WORKDIR {directory}"))
+        if has_effect || original.is_nonroot() { Some(format!("WORKDIR {directory}")) } else { None }
     }
 
     fn entry_point(&self, base: &Pinned, original: &Original) -> Vec<String> {
@@ -88,15 +90,17 @@ impl Stage<'_, '_> {
             // These two official images have entry points that work like ours.
             ("node", _) if is_dev => (Some(r#"["entrypoint", "node"]"#), None),
             ("php", _) => (
-                is_dev.then_some(r#"["docker-php-entrypoint"]"#),
-                original.tag.contains("fpm").then_some("php-fpm"),
+                if is_dev { Some(r#"["docker-php-entrypoint"]"#) } else { None },
+                if original.tag.contains("fpm") { Some("php-fpm") } else { None },
             ),
             _ => match default_command(original) {
-                Some(command) => ((!is_dev).then_some("[]"), Some(command)),
+                Some(command) if is_dev => (None, Some(command)),
+                Some(command) => (Some("[]"), Some(command)),
                 None => (None, None),
             },
         };
-        let command = command.filter(|_| !kinds().any(|kind| matches!(kind, Kind::Cmd(_))));
+        let sets_command = kinds().any(|kind| matches!(kind, Kind::Cmd(_)));
+        let command = if sets_command { None } else { command };
         let entrypoint = entrypoint.map(|words| format!("ENTRYPOINT {words}"));
         entrypoint.into_iter().chain(command.map(|program| format!("CMD [\"{program}\"]"))).collect()
     }
@@ -112,10 +116,8 @@ impl Stage<'_, '_> {
             rest.is_some_and(|rest| rest.len() < 2 || rest.starts_with("/bin") || rest.starts_with("/lib"))
         };
         let is_named = words(&self.document.text).any(is_pips);
-        (self.is_on("pallet/python")
-            && is_named
-            && lines().any(|line| line.runs("pip pip3 poetry pipenv uv", "install")))
-        .then_some(PIP_IN_USR_LOCAL)
+        let installs = lines().any(|line| line.runs("pip pip3 poetry pipenv uv", "install"));
+        if self.is_on("pallet/python") && is_named && installs { Some(PIP_IN_USR_LOCAL) } else { None }
     }
 
     /// uv would look for, or download, the Python that `.python-version` names.
@@ -126,8 +128,10 @@ impl Stage<'_, '_> {
             return None;
         }
         let (_, wanted) = self.project.files(".python-version").pop_first()?;
-        let differs = versions::compare(&wanted, &base.version).is_ne();
-        differs.then(|| format!("ENV UV_PYTHON={}", versions::series("python", &base.version)))
+        if versions::compare(&wanted, &base.version).is_eq() {
+            return None;
+        }
+        Some(format!("ENV UV_PYTHON={}", versions::series("python", &base.version)))
     }
 
     /// Go links statically if it finds no C compiler, as in its Alpine image.
@@ -141,7 +145,7 @@ impl Stage<'_, '_> {
         let has_compiler = |stage| self.document.lines_up_to(stage).any(installs_compiler);
         let is_enabled = self.document.stages[self.index].parent.is_none_or(has_compiler);
         let wanted = has_compiler(self.index);
-        (wanted != is_enabled).then(|| format!("ENV CGO_ENABLED={}", u8::from(wanted)))
+        if wanted == is_enabled { None } else { Some(format!("ENV CGO_ENABLED={}", u8::from(wanted))) }
     }
 
     /// The user of a database's pallet, if the stage has lines that ran as root in the official image.
@@ -153,8 +157,10 @@ impl Stage<'_, '_> {
         let parent = self.document.stages[self.index].parent;
         let mut inherited = parent.into_iter().flat_map(|parent| self.document.lines_up_to(parent));
         let was_root = self.original().is_some() && !inherited.any(|line| matches!(line.kind, Kind::User(_)));
+        if !was_root || !self.lines().iter().any(needs_root) {
+            return None;
+        }
         pallets::database_user(&self.base()?.package)
-            .filter(|_| was_root && self.lines().iter().any(needs_root))
     }
 
     /// The official entry script gives up root, so the server must not be left with it.

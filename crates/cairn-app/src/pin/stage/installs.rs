@@ -64,9 +64,11 @@ impl Stage<'_, '_> {
         let mut replaced = Vec::new();
         for word in words {
             let offset = word.range.start.max(command.range.start);
-            if package_manager::names(word).filter(|name| !self.replace_package(line, offset, name)).count()
-                > 0
-            {
+            let mut is_replaced = true;
+            for name in package_manager::names(word) {
+                is_replaced &= self.replace_package(line, offset, name);
+            }
+            if !is_replaced {
                 continue;
             }
             replaced.push(&word.range);

@@ -41,7 +41,10 @@ const GNU_OPTIONS: [(&str, &str, &str); 5] = [
 impl Stage<'_, '_> {
     /// Adds the program that the old image is named after.
     pub(super) fn add_bundled_tools(&mut self) {
-        let Some(original) = self.original().filter(|_| self.is_first_on_image()) else { return };
+        let Some(original) = self.original() else { return };
+        if !self.is_first_on_image() {
+            return;
+        }
         let offset = range(self.document.recipe.stages[self.index].span).start;
         match original.name.as_str() {
             "maven" => self.require(offset, "user/maven"),
@@ -71,8 +74,11 @@ impl Stage<'_, '_> {
         if original.family == Family::Debian {
             let named = PROGRAMS.iter().filter(|(names, _)| runs(names)).map(|(_, package)| *package);
             let gnu = GNU_OPTIONS.iter().filter(|(names, options, _)| uses_option(line, names, options));
-            let shell = (line.is_run() && line.text.contains("/bin/bash")).then_some("core/bash");
-            for package in named.chain(gnu.map(|(.., package)| *package)).chain(shell) {
+            let mut packages: Vec<_> = named.chain(gnu.map(|(.., package)| *package)).collect();
+            if line.is_run() && line.text.contains("/bin/bash") {
+                packages.push("core/bash");
+            }
+            for package in packages {
                 // pallet/nginx has curl's program, though not the whole package.
                 if original.software != "nginx" || package != "core/curl" {
                     self.require(line.range.start, package);
@@ -95,8 +101,9 @@ impl Stage<'_, '_> {
     /// The shell scripts that a line runs. One that is not among the project's files is assumed to be for bash.
     fn scripts(&self, line: &Line) -> Vec<String> {
         let paths = line.programs().into_iter().filter(|path| path.contains('/') || path.ends_with(".sh"));
-        let read = |path: &str| {
-            self.project.script(path).or(path.ends_with(".sh").then(|| "#!/bin/bash".to_owned()))
+        let read = |path: &str| match self.project.script(path) {
+            None if path.ends_with(".sh") => Some("#!/bin/bash".to_owned()),
+            script => script,
         };
         let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
         paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
