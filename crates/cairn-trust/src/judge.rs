@@ -1,10 +1,22 @@
 //! One image on its own: its signatures ([`crate::quorum`]) and the newest snapshot
 //! ([`crate::freshness`]). [`crate::gate`] adds the images below it.
+//!
+//! Bad news only accumulates. A dispute or a withdrawal follows the image's digest, and ends only when a quorum
+//! names it.
+//!
+//! | module | question |
+//! |---|---|
+//! | [`crate::withdrawals`] | which withdrawals stand? |
+//! | `bad_news` | which signature files must not get lost? |
+//! | `disputes` | under which other definitions was this image disputed? |
+//! | `memory` | what has this client seen that the evidence no longer has? |
 
-use crate::bad_news::BadNews;
-use crate::bad_news::disputes::Links;
-use crate::bad_news::memory::Memory;
-use crate::bad_news::withdrawals::{self, Standing};
+mod bad_news;
+mod disputes;
+mod memory;
+
+pub(crate) use memory::Memory;
+
 use crate::directory::{DirectoryError, Evidence, Found, KnownRoot, Trust, WITHDRAWALS};
 use crate::freshness::{self, Candidate, Stale};
 use crate::history::{self, History};
@@ -14,7 +26,10 @@ use crate::quorum::{self, Question, Reason, Rules, Signed, Tally, Vote};
 use crate::roots::{self, Seen, Unaccepted};
 use crate::statement::{Entry, Named, Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
+use crate::withdrawals::{self, Standing};
+use bad_news::BadNews;
 use cairn_core::digest::Digest;
+use disputes::Links;
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
@@ -37,7 +52,7 @@ pub struct Judge {
     /// The withdrawals that stand as statements of their own.
     pub withdrawals: Vec<Standing>,
     pub(crate) memory: Option<Memory>,
-    pub(crate) links: OnceCell<Links>,
+    links: OnceCell<Links>,
     bad_news: OnceCell<Result<BadNews, String>>,
     history: OnceCell<Result<History, Stale>>,
 }
@@ -60,8 +75,12 @@ impl Judge {
         let mut named = Vec::from_iter(named);
         let withdrawals = withdrawals::standing(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
         withdrawals.iter().for_each(|one| withdrawals::add(&mut named, one.named.clone()));
+        let remembered = match (&fresh, seen) {
+            (Err(_), Some(seen)) => freshness::remembered(&trust, seen),
+            _ => None,
+        };
         Ok(Judge {
-            remembered: seen.filter(|_| fresh.is_err()).and_then(|seen| freshness::remembered(&trust, seen)),
+            remembered,
             trust,
             fresh,
             recent,

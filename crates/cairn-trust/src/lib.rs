@@ -16,7 +16,6 @@
 #![forbid(unsafe_code)]
 
 pub mod authority;
-pub mod bad_news;
 pub mod bundle;
 pub mod collect;
 pub mod destination;
@@ -29,6 +28,7 @@ pub mod history;
 pub mod index;
 pub mod inputs;
 pub mod judge;
+mod lock;
 pub mod near_miss;
 pub mod people;
 pub mod pins;
@@ -41,3 +41,4 @@ pub mod subject;
 pub mod toml;
 pub mod trust_state;
 pub mod verdict;
+pub mod withdrawals;

@@ -7,23 +7,22 @@
 //!
 //! That file belongs to the first package tree that is accepted under it, and records which. Every other tree,
 //! and every application, has `projects/HASH.json` beside it, by the hash of its path. Each such file has a
-//! companion that ends in `.objections`, for the [`crate::bad_news`] that was seen.
+//! companion that ends in `.objections`, for the disputes and withdrawals that were seen.
 //!
 //! The default store lies in a cache, which people and programs empty at will: what
 //! protects against a rollback must outlive it. Former versions kept it there; what they
 //! left is moved.
 
-use crate::bad_news::memory::Memory;
 use crate::directory::{self, Evidence, KnownRoot, Trust};
-use crate::judge::Judge;
+use crate::judge::{Judge, Memory};
+use crate::lock::lock_beside;
 use crate::roots::Seen;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::{self, Value};
-use rustix::fs::{FlockOperation, flock};
 use serde::{Deserialize, Serialize};
-use std::fs::{self, File};
+use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The newest root and snapshot that were accepted here.
@@ -167,15 +166,6 @@ impl TrustState {
             tree: tree.map(|tree| tree.to_string()),
         })
     }
-}
-
-/// Locks the directory of a file, and makes it if necessary.
-pub(crate) fn lock_beside(file: &Path) -> Result<File> {
-    let directory = file.parent().unwrap_or(Path::new("."));
-    fs::create_dir_all(directory).map_err(doing(format!("make {}", directory.display())))?;
-    let lock = File::open(directory).map_err(doing(format!("open {}", directory.display())))?;
-    flock(&lock, FlockOperation::LockExclusive).map_err(doing(format!("lock {}", directory.display())))?;
-    Ok(lock)
 }
 
 /// Nothing, if there is no file.

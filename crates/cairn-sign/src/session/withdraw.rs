@@ -5,11 +5,11 @@ use crate::snapshot::{Content, hold};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::platform::Platform;
-use cairn_trust::bad_news::withdrawals;
 use cairn_trust::directory::WITHDRAWALS;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Entry, Named, Reinstatement, Snapshot, Statement, Withdrawal};
 use cairn_trust::trust_state::TrustState;
+use cairn_trust::withdrawals;
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Session<'_> {

@@ -1,13 +1,13 @@
 //! The bad news that a client has seen, as a [`Bundle`] beside its `trust.json`. Whatever the evidence has lost is
 //! read from there, and is verified like any other file.
 
-use super::{BadNews, must_be_kept, verify};
+use super::Judge;
+use super::bad_news::{BadNews, must_be_kept, verify};
 use crate::bundle::Bundle;
 use crate::directory::Evidence;
 use crate::envelope::MAX_FILE;
-use crate::judge::Judge;
+use crate::lock::lock_beside;
 use crate::statement::Statement;
-use crate::trust_state::lock_beside;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
 use std::path::PathBuf;

@@ -1,24 +1,11 @@
-//! Bad news only accumulates. A dispute or a withdrawal follows the image's digest, and ends only when a quorum
-//! names it.
-//!
-//! | module | question |
-//! |---|---|
-//! | [`withdrawals`] | which withdrawals stand? |
-//! | `disputes` | under which other definitions was this image disputed? |
-//! | `memory` | what has this client seen that the evidence no longer has? |
-//!
-//! This module finds the signature files that must not get lost, in a tree, a site or a registry alike.
+//! Finds the signature files that must not get lost, in a tree, a site or a registry alike.
 
-pub(crate) mod disputes;
-pub(crate) mod memory;
-pub mod withdrawals;
-
+use super::Judge;
 use crate::bundle::Bundle;
 use crate::directory::{DirectoryError, Evidence};
 use crate::envelope::{self, MAX_FILE};
 use crate::freshness;
 use crate::history::listed;
-use crate::judge::Judge;
 use crate::quorum::Signed;
 use crate::statement::{Reproduction, Snapshot, Statement};
 use cairn_core::digest::Digest;
@@ -66,13 +53,13 @@ impl BadNews {
 }
 
 /// The statement, if its signature is good and has not been revoked.
-fn verify(bytes: &[u8], source: &str, Judge { trust, .. }: &Judge) -> Option<Signed> {
+pub(super) fn verify(bytes: &[u8], source: &str, Judge { trust, .. }: &Judge) -> Option<Signed> {
     let signed = trust.keyring.open(bytes, &trust.policy.algorithms, source).ok()?;
     let (_, key) = trust.people.owner(&signed.fingerprint)?;
     key.covers(&signed.digest).then_some(signed)
 }
 
-fn must_be_kept(statement: &Statement, judge: &Judge) -> bool {
+pub(super) fn must_be_kept(statement: &Statement, judge: &Judge) -> bool {
     match statement {
         Statement::Dispute(_) | Statement::Withdrawal(_) => true,
         // Without these, what was kept would come back after it has ended.
@@ -95,7 +82,7 @@ fn contradicts_a_snapshot(vote: &Reproduction, judge: &Judge) -> bool {
     entries.any(|entry| entry.definition == vote.definition && entry.image != vote.image)
 }
 
-fn votes(statement: &Statement) -> Vec<&Reproduction> {
+pub(super) fn votes(statement: &Statement) -> Vec<&Reproduction> {
     match statement {
         Statement::Reproduction(vote) => vec![vote],
         Statement::Set(entries) => entries.iter().flat_map(votes).collect(),

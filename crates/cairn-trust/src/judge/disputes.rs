@@ -1,11 +1,11 @@
 //! A dispute follows the image's digest. Editing a comment or renaming the package gives a new definition, but
 //! the objections to the old one still count against the same bytes.
 
-use super::votes;
+use super::bad_news::votes;
+use super::{Judge, entry};
 use crate::directory::{DirectoryError, signature_directory};
 use crate::history::{History, listed};
 use crate::inputs;
-use crate::judge::{Judge, entry};
 use crate::quorum::{self, Question};
 use crate::statement::{Snapshot, Statement};
 use cairn_core::digest::Digest;
