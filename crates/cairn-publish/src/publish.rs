@@ -232,7 +232,10 @@ impl Run<'_> {
                 |one: &&Version| matches!(one.verdict.status(), Status::Trusted | Status::Unsigned);
             let current = versions.iter().filter(|one| one.is_latest()).filter(is_current);
             let images: Vec<_> = current.map(|one| &whole[&one.image]).collect();
-            entry.index = (images.len() > 1).then(|| Digest::of(&registry::index_of(&images)));
+            entry.index = match images[..] {
+                [] | [_] => None,
+                _ => Some(Digest::of(&registry::index_of(&images))),
+            };
             entry.versions = versions;
         }
         holdings

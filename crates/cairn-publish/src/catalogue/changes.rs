@@ -19,9 +19,13 @@ pub fn since_previous(new: &Version, all: &[Version]) -> Vec<String> {
 fn between(old: &Version, new: &Version) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut say = |start: &str, items: Vec<String>| {
-        sentences.extend((!items.is_empty()).then(|| format!("{start} {}.", items.join(", "))));
+        if !items.is_empty() {
+            sentences.push(format!("{start} {}.", items.join(", ")));
+        }
     };
-    say("Follows version", Vec::from_iter((old.version != new.version).then(|| old.version.clone())));
+    if old.version != new.version {
+        say("Follows version", vec![old.version.clone()]);
+    }
     let (before, after) = (versions(old), versions(new));
     let updated = after.iter().filter_map(|(name, version)| {
         before.get(name).filter(|was| *was != version).map(|was| format!("{name} from {was} to {version}"))

@@ -36,9 +36,12 @@ fn of_pallet(name: &str, config: &Config, image: &str) -> Usage {
         }
     };
     let mut line = format!("docker run {options}");
-    for port in config.exposed_ports.iter().filter(|_| !options.contains("-p ")) {
-        let number = port.split('/').next().unwrap_or(port);
-        line += &format!(" -p {}", quote(&format!("127.0.0.1:{number}:{port}")));
+    let has_chosen_ports = options.contains("-p ");
+    if !has_chosen_ports {
+        for port in &config.exposed_ports {
+            let number = port.split('/').next().unwrap_or(port);
+            line += &format!(" -p {}", quote(&format!("127.0.0.1:{number}:{port}")));
+        }
     }
     for path in &config.volumes {
         let volume = format!("{name}{path}").replace(|letter: char| !letter.is_ascii_alphanumeric(), "-");

@@ -86,8 +86,12 @@ fn policy(export: &Export<'_>, keys: &dyn Fn(&[&Person]) -> Result<Keys>) -> Res
         if is_expressible(export, group) {
             quorums.insert(group, requirements(export, group, keys)?);
         }
-        let quorum = quorums.get(group).filter(|_| !export.request.digests_only);
-        rules.insert(group.to_owned(), quorum.cloned().map_or(Rule::Reject, Rule::Votes));
+        // This rule is for the packages that the export does not know.
+        let rule = match quorums.get(group) {
+            Some(quorum) if !export.request.digests_only => Rule::Votes(quorum.clone()),
+            _ => Rule::Reject,
+        };
+        rules.insert(group.to_owned(), rule);
     }
     for (name, package) in &export.packages {
         rules.extend(package_rules(export, name, package, quorums.get(name.group()))?);
@@ -115,11 +119,13 @@ fn package_rules(
         let keys = with_retired_keys(export, name, version)?.or_else(|| quorum.cloned());
         rules.extend(keys.map(|keys| (format!("{name}@{}", version.image), Rule::Votes(keys))));
     }
-    if let Some(quorum) = quorum.filter(|_| checkable(package).next().is_some()) {
-        for index in &package.indexes {
-            rules.insert(format!("{name}@{index}"), Rule::Votes(quorum.clone()));
-        }
-        for (tag, signed) in package.tags().into_iter().filter(|_| !export.request.digests_only) {
+    // An index or a tag passes by the votes for the image behind it, so podman must be able to count some.
+    let (Some(quorum), Some(_)) = (quorum, checkable(package).next()) else { return Ok(rules) };
+    for index in &package.indexes {
+        rules.insert(format!("{name}@{index}"), Rule::Votes(quorum.clone()));
+    }
+    if !export.request.digests_only {
+        for (tag, signed) in package.tags() {
             rules.insert(format!("{name}:{tag}"), Rule::VotesFor(quorum.clone(), format!("{name}:{signed}")));
         }
     }

@@ -89,8 +89,10 @@ impl Proposal {
             let (Person { id, .. }, key) = self.people.owner(&signed.fingerprint)?;
             let is_affected =
                 has_changed(&format!("keys/{id}/person.toml")) || has_changed(&key.kept_list(id, 1));
-            (is_affected && !key.covers(&signed.digest))
-                .then(|| format!("Note: this voids {id}'s {kind} in {path}."))
+            if !is_affected || key.covers(&signed.digest) {
+                return None;
+            }
+            Some(format!("Note: this voids {id}'s {kind} in {path}."))
         };
         self.evidence.signature_paths().unwrap_or_default().iter().filter_map(describe).collect()
     }

@@ -31,8 +31,13 @@ pub fn lagging(gate: &Gate, judge: &Judge) -> Result<Vec<Platform>> {
     let used: Vec<&Gate> = gate.platforms().filter(|gate| !gate.recorded().is_empty()).collect();
     let [first, second] = used[..] else { return Ok(Vec::new()) };
     let (a, b) = (lag(first, judge)?, lag(second, judge)?);
-    let held = [a.is_held(b).then_some(first.platform()), b.is_held(a).then_some(second.platform())];
-    Ok(held.into_iter().flatten().collect())
+    let mut held = Vec::new();
+    for (gate, own, other) in [(first, a, b), (second, b, a)] {
+        if own.is_held(other) {
+            held.push(gate.platform());
+        }
+    }
+    Ok(held)
 }
 
 /// Whether the tree's snapshot would do more than this person has agreed to: release a definition that they have
@@ -78,8 +83,10 @@ fn changes<'a>(gate: &'a Gate, judge: &'a Judge) -> impl Iterator<Item = (Questi
     gate.subjects().iter().filter_map(|subject| {
         let question = subject.question(subject.image?, judge.now);
         let released = listed(judge.last_complete()?, &subject.name, &question.platform);
-        let is_change = released != Some(&entry(&question)) && judge.withdrawal(question.image).is_none();
-        is_change.then_some((question, released))
+        if released == Some(&entry(&question)) || judge.withdrawal(question.image).is_some() {
+            return None;
+        }
+        Some((question, released))
     })
 }
 
