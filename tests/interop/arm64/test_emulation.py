@@ -4,10 +4,11 @@ import functools
 import os
 import shutil
 import subprocess
+import time
 from pathlib import Path
 
 from application import SHELL, ApplicationTest
-from world import BASE, CAIRN, WORK, World, signed
+from world import BASE, CAIRN, CHECKOUT, WORK, World, signed
 
 ARM = "--platform=linux/arm64"
 TWIN = """#include <stdio.h>
@@ -89,7 +90,20 @@ class Emulation(ApplicationTest):
             cairn("sign", *opinion, "--vote", BASE)
         world.snapshot()
         self.assertIn("--twins", world.cairn("uma", "verify", ARM, BASE))
-        world.cairn("ada", "withdraw", twins, "--reason=broken")
+        (said,), used = world.verify(ARM, BASE), world.verify(twins)[0]["image"]
+        asked = [world.tree, BASE, "1", said["definition"], said["image"], "linux/arm64", int(time.time()) + 3600]
+        plain = ["python3", "-B", CHECKOUT / "plain/verify.py", *asked]
+        self.call(*plain)
+        # Twins that were only replaced still count.
+        world.define(twins, "2", lines="COPY busybox* /usr/libexec/twins/\n")
+        world.cairn("ada", "build", "--update", twins)
+        world.vouch(twins)
+        world.snapshot()
+        world.cairn("uma", "verify", ARM, BASE)
+        self.call(*plain)
+        world.cairn("ada", "withdraw", f"{twins}@{used}", "--reason=broken")
+        self.assertIn("twins that are not trusted", self.call(*plain, status=4))
+        self.assertRegex(world.cairn("bob", "status"), "arm64 sign --as bob --vote")
         self.assertIn(f"{twins} that is not trusted", world.cairn("uma", "verify", ARM, BASE, status=4))
         self.assertRegex(cairn("sign", "--as=bob"), f"(?s){BASE} dispute bob.*twins that are not trusted")
 

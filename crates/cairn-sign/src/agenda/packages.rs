@@ -177,7 +177,9 @@ impl Package<'_> {
             now: question.now + expiry::notice(trust.policy.maximum_age.signature_days),
             ..question
         };
-        let (reasons, tally) = quorum::shortfall(&soon, &self.found.signed, trust.rules());
+        let (_, mut tally) = quorum::shortfall(&soon, &self.found.signed, trust.rules());
+        tally.votes.retain(|vote| gate.accepts_twins(vote.said.twins));
+        let reasons = tally.too_few(&trust.policy, self.subject.name.group());
         needs.extend(self.opinions(&verdict.tally));
         needs.extend(self.votes(&reasons, &tally));
         needs.extend(self.podman_votes(&soon, &tally));

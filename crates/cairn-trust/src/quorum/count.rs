@@ -229,7 +229,7 @@ impl Count<'_> {
 
 impl Tally {
     /// Every number that does not reach the group's threshold.
-    pub(crate) fn too_few(&self, policy: &Policy, group: &str) -> Vec<Reason> {
+    pub fn too_few(&self, policy: &Policy, group: &str) -> Vec<Reason> {
         let votes = &self.votes;
         let distinct = |fact: fn(&Vote) -> &str| {
             let values: BTreeSet<&str> = votes.iter().map(fact).filter(|value| !value.is_empty()).collect();
