@@ -41,5 +41,6 @@ pub mod receipt;
 mod referrer;
 mod registry;
 pub mod repository;
+pub mod tags;
 
 pub use directory::{Directory, Error};

@@ -1,7 +1,7 @@
 //! Publishing adds and repairs. Every image in the directory is judged again, whoever put it there.
 
 mod site;
-mod state;
+pub(crate) mod state;
 
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};

@@ -22,9 +22,6 @@ use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// With so few days left, a snapshot is renewed even if it must list images that lack signatures.
-const LAST_DAYS: i64 = 2;
-
 /// In the order in which they are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Duty {
@@ -227,7 +224,7 @@ impl Agenda {
         let signers = existing.map(|one| one.signers.clone()).unwrap_or_default();
         let need = judge.trust.policy.snapshot.threshold as usize;
         let is_ending =
-            |one: &Deadline| matches!(one.what, Expiring::Snapshot(_)) && one.days_left < LAST_DAYS;
+            |one: &Deadline| matches!(one.what, Expiring::Snapshot(_)) && one.days_left < expiry::LAST_DAYS;
         let is_last_signature = signers.len() + 1 >= need;
         let is_urgent = judge.snapshot().is_err() || self.deadlines.iter().any(is_ending);
         let anybody = is_urgent || !is_last_signature;

@@ -34,6 +34,8 @@ pub struct Session<'a> {
     pub signed: &'a dyn Fn(&Subject, &str),
     /// Runs all steps of a build again.
     pub rebuild: &'a dyn Fn(&BuildRecord) -> Result<()>,
+    /// Given a warning before a snapshot is completed too early. Fails if the signer would rather wait.
+    pub confirm: &'a dyn Fn(&str) -> Result<()>,
     pub gate: &'a Gate,
     /// Inputs that a vote may rest on, as far as they were checked.
     pub sound_inputs: BTreeSet<(Platform, Name)>,

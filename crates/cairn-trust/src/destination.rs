@@ -2,12 +2,16 @@
 //! tree must carry on from there. Only signed files decide that.
 
 use crate::directory::{self, Evidence, KnownRoot, Trust};
+use crate::expiry;
 use crate::gate::Gate;
 use crate::history::History;
 use crate::judge::Judge;
 use crate::roots::Seen;
 use crate::statement::Statement;
+use crate::verdict::Status;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::platform::Platform;
+use cairn_core::tree::Name;
 use std::collections::BTreeSet;
 
 /// Fails if the tree's root does not follow from the published one, or if the tree is older than the publication.
@@ -43,6 +47,49 @@ pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
 /// Whether the publication lacks a dispute or a withdrawal, or a statement that ends one.
 pub fn lacks_bad_news(published: &Evidence, judge: &Judge) -> bool {
     judge.bad_news().is_ok_and(|news| !published.lacking(news.files.clone()).files.is_empty())
+}
+
+/// The packages that the tree's snapshot lists although their images lack signatures.
+pub fn unfinished(gate: &Gate) -> Vec<(Name, Platform)> {
+    let Ok(Ok(snapshot)) = gate.judge().map(Judge::snapshot) else { return Vec::new() };
+    let mut packages = Vec::new();
+    for entry in &snapshot.entries {
+        if let (Ok(name), Ok(platform)) = (entry.name.parse(), entry.platform.parse())
+            && gate.on(platform).verdict_on(&name, entry.image).status() == Status::Unvouched
+        {
+            packages.push((name, platform));
+        }
+    }
+    packages
+}
+
+/// Why publishing should wait: users who get a trusted image there would be refused. Nothing waits if they must hear
+/// of a new root, a dispute or a withdrawal, or if their snapshot is about to expire.
+pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
+    let (judge, unfinished) = (gate.judge().ok()?, unfinished(gate));
+    if unfinished.is_empty() || lacks_bad_news(published, judge) {
+        return None;
+    }
+    // This fails if the destination lacks the tree's root.
+    let site = Judge::open(published, Some(judge.trust.known), None, judge.now).ok()?;
+    let deadline = expiry::of_snapshot(site.snapshot().ok()?, &site.trust.policy, site.now);
+    let lacks_objection = judge.named.iter().any(|named| !site.named.contains(named));
+    let theirs = Gate::published(site);
+    let serves_rejected_image = |side: &Gate| {
+        side.recorded().iter().any(|(name, image)| {
+            gate.on(side.platform()).verdict_on(name, *image).status().is_rejected()
+                && side.verdict(name).is_trusted()
+        })
+    };
+    if deadline.days_left < expiry::LAST_DAYS
+        || lacks_objection
+        || theirs.platforms().any(serves_rejected_image)
+    {
+        return None;
+    }
+    let (name, platform) =
+        unfinished.iter().find(|(name, platform)| theirs.on(*platform).verdict(name).is_trusted())?;
+    Some(format!("{name} lacks signatures for {platform}, so publishing now locks out its users"))
 }
 
 fn roots(evidence: &Evidence) -> Vec<KnownRoot> {

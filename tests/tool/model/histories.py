@@ -182,6 +182,8 @@ class History:
         for who in self.dice.choice([[], ["ada"], ["bob", "ada"]]):
             self.team.turn(who)
             self.look()
+            if who == "ada":
+                self.users.check_idle_publisher()
 
     def play(self) -> None:
         if self.dice.random() < SHARE_WITH_REGISTRY:

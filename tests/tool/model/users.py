@@ -64,6 +64,11 @@ class Users:
         self.check_content("uma", marks_of(served))
         return True
 
+    def check_idle_publisher(self) -> None:
+        """Once status has nothing to say to ada, the site's tag serves nothing bad."""
+        if not self.team.due:
+            self.check_content("the tag", marks_of((SITE_FILES / f"v2/{WEB}/manifests/latest").read_bytes()))
+
     def forget_newcomer(self) -> None:
         shutil.rmtree(ROOT / "new", ignore_errors=True)
         for place in self.places:

@@ -7,7 +7,7 @@ use cairn_core::json::Value;
 use cairn_trust::gate::Gate;
 use serde_json::json;
 
-const FILE: &str = "published.json";
+pub const FILE: &str = "published.json";
 
 pub struct State {
     pub repository: Option<Repository>,
@@ -17,7 +17,11 @@ pub struct State {
 
 impl State {
     pub fn read(directory: &Directory) -> State {
-        let kept = directory.json(FILE).unwrap_or(Value::Null);
+        State::parse(&std::fs::read(directory.path(FILE)).unwrap_or_default())
+    }
+
+    pub fn parse(bytes: &[u8]) -> State {
+        let kept = Value::parse(bytes).unwrap_or(Value::Null);
         State {
             repository: kept
                 .get("repository")

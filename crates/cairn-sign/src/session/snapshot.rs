@@ -6,8 +6,9 @@ use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::freshness::{Candidate, Stale};
+use cairn_trust::history::listed;
 use cairn_trust::inputs;
-use cairn_trust::judge::Judge;
+use cairn_trust::judge::{Judge, entry};
 use cairn_trust::people::Role;
 use cairn_trust::quorum::{Question, decide};
 use cairn_trust::statement::{Named, Snapshot, Statement};
@@ -31,29 +32,35 @@ impl Session<'_> {
                 "{platform} keeps its released images until each changed package has a vote there."
             ));
         }
-        let snapshot = self.sign_content(Content::holding(self.gate, &judge, named, &held)?, memory)?;
-        self.warn_of_other_platform(&judge, &snapshot);
-        Ok(snapshot)
+        let content = Content::holding(self.gate, &judge, named, &held)?;
+        if let Some(Question { name, platform, .. }) = self.locked_out(&judge, &content) {
+            (self.confirm)(&format!(
+                "{name} lacks signatures for {platform}, so completing the snapshot now locks out its users"
+            ))?;
+        }
+        self.sign_content(content, memory)
     }
 
-    /// Warns if the snapshot is now complete, and lists an image for the other platform that lacks signatures.
-    fn warn_of_other_platform(&self, judge: &Judge, snapshot: &Snapshot) {
-        let signers =
-            judge.recent.iter().filter(|one| one.snapshot == *snapshot).flat_map(|one| &one.signers);
+    /// An image without enough signatures that would replace a released one if this signer signed `content`.
+    fn locked_out(&self, judge: &Judge, content: &Content) -> Option<Question> {
+        let in_force = judge.snapshot().ok()?;
+        let signers = content.signed_as(judge).into_iter().flat_map(|one| &one.signers);
         let others = signers.filter(|person| **person != self.signer.person.id).count();
+        if others + 1 < judge.trust.policy.snapshot.threshold as usize {
+            return None;
+        }
+        let is_replacement =
+            |one: &Question| listed(in_force, &one.name, &one.platform).is_some_and(|old| *old != entry(one));
         let is_short = |one: &Question| {
             let found = judge.trust.signatures(&one.name, &one.definition).unwrap_or_default();
             decide(one, &found.signed, judge.trust.rules()).is_err()
         };
-        let entries = snapshot.entries.iter().filter(|entry| entry.platform != self.gate.platform().as_str());
-        if others + 1 >= judge.trust.policy.snapshot.threshold as usize
-            && let Some(one) = entries.filter_map(|entry| Question::about(entry, self.now)).find(is_short)
-        {
-            let Question { name, platform, .. } = one;
-            self.output.warn(&format!(
-                "{name} lacks signatures for {platform}; follow cairn status before you publish"
-            ));
-        }
+        content
+            .entries
+            .iter()
+            .filter_map(|one| Question::about(one, self.now))
+            .filter(is_replacement)
+            .find(is_short)
     }
 
     pub(super) fn sign_content(&mut self, content: Content, memory: TrustState) -> Result<Snapshot> {

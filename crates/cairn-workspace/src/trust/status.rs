@@ -57,9 +57,10 @@ impl Workspace {
             Ok(gate) => gate,
             Err(failure) => return self.status_without_gate(failure, options.person),
         };
-        let sites = sites::Sites::download(self, &gate, options)?;
+        let mut sites = sites::Sites::download(self, &gate, options)?;
         if sites.bring_bad_news(&gate) {
             gate = open()?;
+            sites.collect_own(&gate);
         }
         self.add_verdicts(&mut overview, &gate, options.names)?;
         let me = self.add_agenda(&mut overview, &gate, options.person)?;

@@ -1,6 +1,7 @@
 //! `cairn publish DIR`: finished images for others, as files that any web server can serve.
 
 use crate::args::Publish;
+use crate::output::prompt::confirm_lockout;
 use crate::output::{Output, count, size};
 use cairn_build::seeds;
 use cairn_core::failure::{Failure, Result};
@@ -10,14 +11,19 @@ use cairn_publish::publish::Summary;
 use cairn_publish::publish::{self, Request};
 use cairn_publish::receipt::Receipt;
 use cairn_publish::repository::Repository;
+use cairn_trust::destination;
 use cairn_workspace::Workspace;
 use cairn_workspace::sources::needed;
 
 pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> {
     let repository =
         args.repository.as_deref().filter(|text| !text.is_empty()).map(Repository::parse).transpose()?;
-    let gate = workspace.catch_up(workspace.gate()?, &evidence::published(&args.dir))?;
+    let published = evidence::published(&args.dir);
+    let gate = workspace.catch_up(workspace.gate()?, &published)?;
     gate.judge_all();
+    if let Some(why) = destination::reason_to_wait(&published, &gate) {
+        confirm_lockout(&why, output)?;
+    }
     let selection = workspace.outgoing(&gate, &args.packages.names)?;
     // An existing directory is brought up to date even if nothing new goes into it.
     if selection.outgoing.is_empty() && !args.dir.join("blobs").exists() {

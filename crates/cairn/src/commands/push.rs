@@ -2,6 +2,7 @@
 
 use crate::args::Push;
 use crate::output::Output;
+use crate::output::prompt::confirm_lockout;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::store::Store;
 use cairn_publish::outgoing::Selection;
@@ -17,7 +18,11 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
     let (mut gate, store) = (workspace.gate()?, workspace.store()?);
     let published = registry.evidence(store);
     if let Ok(bundle) = &published {
-        gate = workspace.catch_up(gate, &Evidence::Bundle(bundle.clone()))?;
+        let published = Evidence::Bundle(bundle.clone());
+        gate = workspace.catch_up(gate, &published)?;
+        if let Some(why) = destination::reason_to_wait(&published, &gate) {
+            confirm_lockout(&why, output)?;
+        }
     }
     let selection = workspace.outgoing(&gate, &args.packages.names)?;
     // Without names, whatever passes the gate is pushed, provided that something does.

@@ -2,7 +2,7 @@
 //! goes into one set of each kind.
 
 use crate::args::{self, Sign, StatementKinds, Withdraw};
-use crate::output::prompt::confirm_changes;
+use crate::output::prompt::{confirm_changes, confirm_lockout};
 use crate::output::{Output, count};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::Platform;
@@ -102,6 +102,7 @@ fn with_session(
         output: &output,
         signed: &signed,
         rebuild: &|record| workspace.build_again(record),
+        confirm: &|why| confirm_lockout(why, output),
         gate: &gate,
         sound_inputs: Default::default(),
         now,

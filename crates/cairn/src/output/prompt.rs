@@ -75,12 +75,21 @@ pub fn confirm_changes(workspace: &Workspace, person: &str, changes: &[Change<'_
     Ok(())
 }
 
-/// Returns false without a terminal, and fails if the user declines.
+/// Warns that a step would lock out users. At a terminal, it fails unless the user goes ahead.
+pub fn confirm_lockout(why: &str, output: Output) -> Result<()> {
+    output.warn(&format!("{why}; cairn status says what is missing"));
+    agree_or("Continue anyway?", Failure::failed("stopped, so users keep their images").suggest("status"))
+        .map(drop)
+}
+
 fn agree(question: &str) -> Result<bool> {
+    agree_or(question, Failure::failed("nothing was signed"))
+}
+
+/// Returns false without a terminal, and fails if the user declines.
+fn agree_or(question: &str, declined: Failure) -> Result<bool> {
     match ask(&format!("{question} [y/N]"))? {
-        Some(answer) if !matches!(answer.to_lowercase().as_str(), "y" | "yes") => {
-            Err(Failure::failed("nothing was signed"))
-        }
+        Some(answer) if !matches!(answer.to_lowercase().as_str(), "y" | "yes") => Err(declined),
         answer => Ok(answer.is_some()),
     }
 }

@@ -1,5 +1,7 @@
 //! Whether users get what the clone has released. A site is judged as a new client would judge it.
 
+mod examine;
+
 use super::{Overview, StatusOptions};
 use crate::Workspace;
 use crate::trust::SiteOptions;
@@ -15,10 +17,8 @@ use cairn_sign::agenda::{Duty, Task, build_command, cairn};
 use cairn_trust::bundle::Bundle;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
-use cairn_trust::judge::Judge;
-use cairn_trust::verdict::Status;
-use cairn_trust::{collect, destination, expiry};
-use std::cell::LazyCell;
+use cairn_trust::statement::Snapshot;
+use cairn_trust::{collect, destination};
 use std::sync::Arc;
 
 struct Site {
@@ -30,21 +30,28 @@ struct Site {
 
 #[derive(Clone)]
 enum Finding {
-    Current,
+    /// Its signatures are up to date, and this snapshot is in force there.
+    Current(Option<Snapshot>),
     /// It lacks an objection, or the end of one, but no current image is affected.
     Behind,
     /// Publishing again would help its users.
     Stale(String),
     /// The clone cannot be published over it.
     Diverged(Failure),
-    Unreachable(String),
+    /// Publishing now would lock out some of its users.
+    Waiting(String),
+    /// A tag is wrong, and publishing this tree would not repair it.
+    Damaged(String),
+    /// Nothing is due, but people should know this.
+    Note(String),
 }
 
 #[derive(Default)]
 pub struct Sites {
     receipts: Vec<Receipt>,
-    /// Only those that differ from the clone.
     sites: Vec<Site>,
+    /// What the clone would publish.
+    own: Arc<Bundle>,
 }
 
 impl Sites {
@@ -77,16 +84,34 @@ impl Sites {
                 first => first,
             });
         }
-        // A clone whose own files cannot be collected has a repair due, and nothing to compare.
-        let own = LazyCell::new(|| collect::bundle(gate));
-        sites.retain(|site| own.as_ref().is_ok_and(|own| site.bundle.as_deref() != Ok(own)));
-        Ok(Sites { receipts, sites })
+        // Whether a push has to wait depends on what the registry holds.
+        for receipt in receipts.iter().filter(|receipt| receipt.route != Route::Publish) {
+            let place = url(&receipt.place);
+            let is_read = sites.iter().any(|site| site.place == place);
+            if !options.offline && !is_read && !destination::unfinished(gate).is_empty() {
+                sites.push(read(place, false));
+            }
+        }
+        let mut all = Sites { receipts, sites, own: Arc::default() };
+        all.collect_own(gate);
+        Ok(all)
+    }
+
+    /// Notes what the clone would publish. If that fails, a repair is due, and there is nothing to compare.
+    pub fn collect_own(&mut self, gate: &Gate) {
+        if !self.sites.is_empty() {
+            match collect::bundle(gate) {
+                Ok(own) => self.own = Arc::new(own),
+                Err(_) => self.sites.clear(),
+            }
+        }
     }
 
     /// Remembers the disputes and withdrawals that only a site has. Returns whether there were any.
     pub fn bring_bad_news(&self, gate: &Gate) -> bool {
         let Ok(judge) = gate.judge() else { return false };
-        let bundles = self.alike().filter_map(|sites| sites[0].bundle.clone().ok());
+        let bundles =
+            self.alike().filter_map(|sites| sites[0].bundle.clone().ok()).filter(|one| *one != self.own);
         // A site that cannot be read must not stop status. It is reported when it is compared.
         bundles.filter(|bundle| judge.learn(&Evidence::Bundle(bundle.clone())).unwrap_or(false)).count() > 0
     }
@@ -96,6 +121,21 @@ impl Sites {
         self.sites.chunk_by(|a, b| a.bundle.is_ok() && a.bundle == b.bundle)
     }
 
+    fn findings(&self, workspace: &Workspace, gate: &Gate) -> Result<Vec<(&String, Finding)>> {
+        let mut findings = Vec::new();
+        for sites in self.alike() {
+            let of_signatures = sites[0].examine_signatures(gate, &self.own)?;
+            for site in sites {
+                let of_tags = match &of_signatures {
+                    Finding::Current(Some(snapshot)) => site.examine_tags(workspace.store()?, gate, snapshot),
+                    _ => None,
+                };
+                findings.push((&site.place, of_tags.unwrap_or_else(|| of_signatures.clone())));
+            }
+        }
+        Ok(findings)
+    }
+
     /// Adds a task or a note for each site that differs from the clone. Returns this machine's commands.
     pub fn compare(
         &self,
@@ -103,11 +143,7 @@ impl Sites {
         gate: &Gate,
         overview: &mut Overview,
     ) -> Result<Vec<String>> {
-        let mut findings = Vec::new();
-        for sites in self.alike() {
-            let finding = sites[0].examine(gate)?;
-            findings.extend(sites.iter().map(|site| (&site.place, finding.clone())));
-        }
+        let findings = self.findings(workspace, gate)?;
         let mut commands = Vec::new();
         for receipt in &self.receipts {
             let own =
@@ -128,8 +164,12 @@ impl Sites {
         for (place, finding) in findings {
             let place = redact(place);
             match finding {
-                Finding::Current | Finding::Behind => {}
-                Finding::Unreachable(why) => notes.push(format!("{place} was not checked: {why}")),
+                Finding::Current(_) | Finding::Behind => {}
+                Finding::Note(what) => notes.push(format!("{place} {what}")),
+                Finding::Waiting(why) => notes.push(format!("Do not update {place} yet: {why}.")),
+                Finding::Damaged(why) => {
+                    tasks.push(Task::new(Duty::Publish, format!("a check of {place}: {why}")))
+                }
                 Finding::Stale(why) => {
                     tasks.push(Task::new(Duty::Publish, format!("an update of {place}{how}: {why}")))
                 }
@@ -149,7 +189,7 @@ impl Sites {
 fn platforms_to_send(gate: &Gate, receipt: &Receipt, finding: Option<&Finding>) -> Vec<Platform> {
     let outdated = receipt.outdated(gate);
     match finding {
-        Some(Finding::Diverged(_)) => Vec::new(),
+        Some(Finding::Diverged(_) | Finding::Waiting(_)) => Vec::new(),
         // Somebody else has changed it since this machine's last run, so all of it is sent again.
         Some(Finding::Stale(_) | Finding::Behind) if outdated.is_empty() => {
             gate.platforms().filter(|one| !one.recorded().is_empty()).map(Gate::platform).collect()
@@ -171,79 +211,6 @@ fn missing_build(workspace: &Workspace, gate: &Gate) -> Result<Option<String>> {
     Ok(build_command(gate, &missing.collect::<Vec<_>>()))
 }
 
-impl Site {
-    fn examine(&self, gate: &Gate) -> Result<Finding> {
-        let bundle = match &self.bundle {
-            Ok(bundle) => bundle,
-            Err(why) if self.must_answer => return Ok(Finding::Stale(redact(why))),
-            Err(why) => return Ok(Finding::Unreachable(redact(why))),
-        };
-        let (judge, own) = (gate.judge()?, collect::bundle(gate)?);
-        let published = Evidence::Bundle(bundle.clone());
-        let has_other_files = bundle.files.iter().any(|(path, bytes)| own.files.get(path) != Some(bytes));
-        if has_other_files && let Err(why) = destination::check(&published, gate) {
-            return Ok(Finding::Diverged(why));
-        }
-        let as_client =
-            |evidence| Judge::open(evidence, Some(judge.trust.known), None, judge.now).map(Gate::published);
-        let Ok(theirs) = as_client(&published) else {
-            return Ok(Finding::Stale(format!("root {} is not in force there", judge.trust.known.version)));
-        };
-        let own = Evidence::Bundle(Arc::new(own));
-        Ok(match harm(&as_client(&own).map_err(|error| Failure::from(&error))?, &theirs)? {
-            Some(why) => Finding::Stale(why),
-            None if destination::lacks_bad_news(&published, judge) => Finding::Behind,
-            None => Finding::Current,
-        })
-    }
-}
-
-/// What users of `theirs` suffer and users of `ours` would not.
-fn harm(ours: &Gate, theirs: &Gate) -> Result<Option<String>> {
-    let (own, site) = (ours.judge()?, theirs.judge()?);
-    if let (Ok(new), Some(old)) = (own.snapshot(), site.last_complete()) {
-        let deadline = expiry::of_snapshot(old, &site.trust.policy, site.now);
-        if deadline.is_due && old.number < new.number {
-            return Ok(Some(format!("its {deadline}")));
-        }
-    }
-    let only_in = |one: &Judge, other: &Judge| {
-        one.named
-            .iter()
-            .filter_map(|named| named.withdrawn_image())
-            .find(|image| other.withdrawal(*image).is_none())
-    };
-    let is_taken_back = only_in(site, own).is_some();
-    if let Some(image) = only_in(own, site) {
-        return Ok(Some(format!("it lacks the withdrawal of {image}")));
-    }
-    for platform in Platform::ALL {
-        let (ours, theirs) = (ours.on(platform), theirs.on(platform));
-        for (name, image) in theirs.recorded().iter().chain(ours.recorded()) {
-            let [here, there] = [ours, theirs].map(|gate| gate.verdict_on(name, *image).status());
-            if is_harmful(here, there, is_taken_back) {
-                return Ok(Some(format!(
-                    "{name} for {platform} is {} there, and {} here",
-                    there.name(),
-                    here.name()
-                )));
-            }
-        }
-    }
-    Ok(None)
-}
-
-/// For one image's verdicts in the clone and at the site.
-fn is_harmful(here: Status, there: Status, is_taken_back: bool) -> bool {
-    match (here, there) {
-        (Status::Replaced | Status::Withdrawn | Status::Disputed, Status::Trusted) => true,
-        (Status::Trusted, Status::Unvouched | Status::Refused | Status::Disputed) => true,
-        // Scripts expect that nothing is due after `withdraw --undo`.
-        (Status::Trusted, Status::Withdrawn) => !is_taken_back,
-        _ => false,
-    }
-}
-
 /// Whether an address is under a name that RFC 2606 reserves, so that there is no site to ask.
 fn is_placeholder(address: &str) -> bool {
     let host = format!(".{}", address.split(['/', ':']).next().unwrap_or_default());
@@ -255,20 +222,6 @@ fn is_placeholder(address: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_site_is_due_when_its_users_lose_something_but_not_when_the_clone_does() {
-        for (here, there, is_due) in [
-            (Status::Withdrawn, Status::Trusted, true),
-            (Status::Replaced, Status::Trusted, true),
-            (Status::Trusted, Status::Refused, true),
-            (Status::Trusted, Status::Withdrawn, true),
-            (Status::Unvouched, Status::Trusted, false),
-            (Status::Refused, Status::Refused, false),
-        ] {
-            assert_eq!(is_harmful(here, there, false), is_due, "{here:?} {there:?}");
-        }
-    }
 
     #[test]
     fn the_addresses_in_the_manual_are_never_contacted() {

@@ -1,0 +1,148 @@
+//! What one site lacks: first its signatures are compared with the clone's, and then its tags are read.
+
+use super::{Finding, Site};
+use cairn_core::failure::{Failure, Result};
+use cairn_core::platform::Platform;
+use cairn_core::store::Store;
+use cairn_core::text::redact;
+use cairn_publish::tags::{self, BadTag, Fault};
+use cairn_trust::bundle::Bundle;
+use cairn_trust::directory::Evidence;
+use cairn_trust::gate::Gate;
+use cairn_trust::judge::Judge;
+use cairn_trust::statement::Snapshot;
+use cairn_trust::verdict::Status;
+use cairn_trust::{destination, expiry};
+use std::sync::Arc;
+
+/// Registries limit requests, so a site that nobody named is asked for the tags of only so many packages.
+const SAMPLE: usize = 10;
+
+impl Site {
+    /// `own` is what the clone would publish.
+    pub(super) fn examine_signatures(&self, gate: &Gate, own: &Arc<Bundle>) -> Result<Finding> {
+        let judge = gate.judge()?;
+        let bundle = match &self.bundle {
+            Ok(bundle) if bundle == own => return Ok(Finding::Current(judge.snapshot().ok().cloned())),
+            Ok(bundle) => bundle,
+            Err(why) if self.must_answer => return Ok(Finding::Stale(redact(why))),
+            Err(why) => return Ok(Finding::Note(format!("was not checked: {}", redact(why)))),
+        };
+        let published = Evidence::Bundle(bundle.clone());
+        let has_other_files = bundle.files.iter().any(|(path, bytes)| own.files.get(path) != Some(bytes));
+        if has_other_files && let Err(why) = destination::check(&published, gate) {
+            return Ok(Finding::Diverged(why));
+        }
+        if let Some(why) = destination::reason_to_wait(&published, gate) {
+            return Ok(Finding::Waiting(why));
+        }
+        let as_client =
+            |evidence| Judge::open(evidence, Some(judge.trust.known), None, judge.now).map(Gate::published);
+        let Ok(theirs) = as_client(&published) else {
+            return Ok(Finding::Stale(format!("root {} is not in force there", judge.trust.known.version)));
+        };
+        let own = Evidence::Bundle(own.clone());
+        Ok(match harm(&as_client(&own).map_err(|error| Failure::from(&error))?, &theirs)? {
+            Some(why) => Finding::Stale(why),
+            None if destination::lacks_bad_news(&published, judge) => Finding::Behind,
+            None => Finding::Current(theirs.judge()?.snapshot().ok().cloned()),
+        })
+    }
+
+    /// `snapshot` is the one in force at the site. Returns nothing if the tags serve its images.
+    pub(super) fn examine_tags(&self, store: &Store, gate: &Gate, snapshot: &Snapshot) -> Option<Finding> {
+        let mut packages = tags::expected(gate, snapshot);
+        if !self.must_answer {
+            packages.truncate(SAMPLE);
+        }
+        let bad = tags::check(store, &self.place, &packages);
+        // A package that has changed since its release cannot be published from this tree.
+        let is_repairable = |one: &BadTag| {
+            one.fault == Fault::Wrong
+                && one.platforms.iter().all(|on| gate.on(*on).verdict(&one.name).is_trusted())
+        };
+        let first = bad.iter().min_by_key(|one| (!is_repairable(one), one.fault == Fault::Absent))?;
+        let tag = format!("{}:{}", first.name, first.tag);
+        let wrong = format!("the tag {tag} does not serve what was released");
+        Some(match first.fault {
+            Fault::Wrong if is_repairable(first) => Finding::Stale(wrong),
+            Fault::Wrong => {
+                Finding::Damaged(format!("{wrong}; publish the next release, or the commit of the last"))
+            }
+            Fault::Foreign => {
+                Finding::Damaged(format!("the index of {tag} has an entry that was never released"))
+            }
+            Fault::Absent => Finding::Note(format!(
+                "serves no tag for {} of the {} packages checked, such as {}",
+                bad.len(),
+                packages.len(),
+                first.name
+            )),
+        })
+    }
+}
+
+/// What users of `theirs` suffer and users of `ours` would not.
+fn harm(ours: &Gate, theirs: &Gate) -> Result<Option<String>> {
+    let (own, site) = (ours.judge()?, theirs.judge()?);
+    if let (Ok(new), Some(old)) = (own.snapshot(), site.last_complete()) {
+        let deadline = expiry::of_snapshot(old, &site.trust.policy, site.now);
+        if deadline.is_due && old.number < new.number {
+            return Ok(Some(format!("its {deadline}")));
+        }
+    }
+    let only_in = |one: &Judge, other: &Judge| {
+        one.named
+            .iter()
+            .filter_map(|named| named.withdrawn_image())
+            .find(|image| other.withdrawal(*image).is_none())
+    };
+    let is_taken_back = only_in(site, own).is_some();
+    if let Some(image) = only_in(own, site) {
+        return Ok(Some(format!("it lacks the withdrawal of {image}")));
+    }
+    for platform in Platform::ALL {
+        let (ours, theirs) = (ours.on(platform), theirs.on(platform));
+        for (name, image) in theirs.recorded().iter().chain(ours.recorded()) {
+            let [here, there] = [ours, theirs].map(|gate| gate.verdict_on(name, *image).status());
+            if is_harmful(here, there, is_taken_back) {
+                return Ok(Some(format!(
+                    "{name} for {platform} is {} there, and {} here",
+                    there.name(),
+                    here.name()
+                )));
+            }
+        }
+    }
+    Ok(None)
+}
+
+/// For one image's verdicts in the clone and at the site.
+fn is_harmful(here: Status, there: Status, is_taken_back: bool) -> bool {
+    match (here, there) {
+        (Status::Replaced | Status::Withdrawn | Status::Disputed, Status::Trusted) => true,
+        (Status::Trusted, Status::Unvouched | Status::Refused | Status::Disputed) => true,
+        // Scripts expect that nothing is due after `withdraw --undo`.
+        (Status::Trusted, Status::Withdrawn) => !is_taken_back,
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_site_is_due_when_its_users_lose_something_but_not_when_the_clone_does() {
+        for (here, there, is_due) in [
+            (Status::Withdrawn, Status::Trusted, true),
+            (Status::Replaced, Status::Trusted, true),
+            (Status::Trusted, Status::Refused, true),
+            (Status::Trusted, Status::Withdrawn, true),
+            (Status::Unvouched, Status::Trusted, false),
+            (Status::Refused, Status::Refused, false),
+        ] {
+            assert_eq!(is_harmful(here, there, false), is_due, "{here:?} {there:?}");
+        }
+    }
+}
