@@ -85,7 +85,7 @@ pub struct Global {
     /// Print JSON, one value per line (docs/guides/using.md)
     #[arg(long, global = true)]
     pub json: bool,
-    /// Print errors only
+    /// Print no progress or notes, only results, warnings and errors
     #[arg(short, long, global = true)]
     pub quiet: bool,
     /// When to use colours

@@ -8,6 +8,7 @@ use crate::args::Build;
 use crate::args::EngineName;
 use crate::output::stage;
 use crate::output::{Output, count, duration, milliseconds, print_json};
+use cairn_build::emulator::TWINS;
 use cairn_build::remote::{Farm, JOBS};
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
@@ -199,6 +200,9 @@ fn plan(workspace: &Workspace, engine: &Engine, targets: &[Name], twins: bool, o
     let (names, tasks) = workspace.unfinished(engine, targets, twins)?;
     for (name, _) in missing_cross_inputs(engine, &names) {
         output.note(&format!("First it needs the amd64 image of {name}"));
+    }
+    if twins && engine.is_emulating() && !names.is_empty() {
+        output.note(&format!("It also uses the amd64 image of {TWINS}; the times leave out amd64 builds"));
     }
     for name in &names {
         let seconds = tasks.seconds(name);
