@@ -116,8 +116,9 @@ dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
 	$(CAIRN) completions bash | install -Dm644 /dev/stdin $(DIST)/share/bash-completion/completions/cairn
 	$(CAIRN) completions fish | install -Dm644 /dev/stdin $(DIST)/share/fish/vendor_completions.d/cairn.fish
 	$(CAIRN) completions zsh | install -Dm644 /dev/stdin $(DIST)/share/zsh/site-functions/_cairn
-	cp -r $(wildcard ci packages digests trust signatures snapshots catalogue.toml ported-*.txt *.tsv) $(DIST)/share/cairn
-	cp -r LICENSE README.md docs $(DIST)/share/doc/cairn
+	cp -r $(wildcard ci packages digests provenance trust signatures snapshots catalogue.toml ported-*.txt *.tsv) \
+	    $(DIST)/share/cairn
+	cp -r LICENSE *.md docs $(DIST)/share/doc/cairn
 	tar -C $(DIST) --sort=name --owner=0 --group=0 --numeric-owner --mtime=@0 -czf $(DIST).tar.gz bin share
 	@echo "$(DIST).tar.gz: to install, tar -C /usr/local -xzf it"
 
