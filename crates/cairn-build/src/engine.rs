@@ -18,6 +18,7 @@
 
 mod attempt;
 mod build;
+mod builder;
 mod context;
 mod copies;
 mod emulation;
@@ -55,7 +56,6 @@ use crate::chain::Trees;
 use crate::drivers::Foreign;
 use crate::error::Error;
 use crate::progress::{Progress, Silent};
-use crate::provenance::Builder;
 use crate::record::BuildRecord;
 use crate::request::Circumstances;
 use crate::secrets::Secrets;
@@ -64,6 +64,7 @@ use cairn_core::digests::Digests;
 use workers::Workers;
 
 pub use attempt::Attempt;
+pub use builder::Builder;
 pub use finished::roots_except;
 pub use part::Part;
 use pulled::Prebuilt;

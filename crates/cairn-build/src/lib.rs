@@ -30,6 +30,7 @@
 #![forbid(unsafe_code)]
 
 // From below: no directory uses one that stands after it.
+pub mod lineage;
 pub mod secrets;
 pub mod steps;
 
@@ -40,7 +41,6 @@ pub mod drivers;
 pub mod error;
 pub mod pinned;
 pub mod progress;
-pub mod provenance;
 pub mod sources;
 
 pub mod emulator;
@@ -54,7 +54,7 @@ pub mod remote;
 pub mod reproduce;
 pub mod seeds;
 
-pub use engine::{Attempt, Built, Engine, Options, Part, Shell, ShellEnd, StepTime, Streams};
+pub use engine::{Attempt, Builder, Built, Engine, Options, Part, Shell, ShellEnd, StepTime, Streams};
 pub use engine::{logs, record, request, workers};
 pub use error::{Error, Kind};
 pub use files::{chain, copy, layer, owner, times, users, view};

@@ -17,7 +17,7 @@
 use cairn_core::digest::{Digest, Hasher};
 use cairn_core::platform::Platform;
 
-use crate::provenance::Provenance;
+use crate::lineage::Lineage;
 
 /// Builds a key. Fields are written with their length, so no two different lists of
 /// fields give the same bytes.
@@ -89,7 +89,7 @@ pub struct Record {
     pub seconds: f64,
     /// Its CPU time. Older versions did not record it.
     pub cpu_seconds: Option<f64>,
-    pub provenance: Provenance,
+    pub lineage: Lineage,
 }
 
 impl Record {
@@ -100,8 +100,8 @@ impl Record {
         if let Some((digest, size)) = &self.layer {
             text += &format!("layer {digest} {size}\n");
         }
-        if self.provenance != Provenance::Unknown {
-            text += &format!("by {}\n", self.provenance);
+        if self.lineage != Lineage::Unknown {
+            text += &format!("by {}\n", self.lineage);
         }
         if let Some(seconds) = self.cpu_seconds {
             text += &format!("cpu {seconds:.6}\n");
@@ -123,7 +123,7 @@ impl Record {
             }
         };
         let by = lines.next_if(|line| line.starts_with("by ")).and_then(|line| line.strip_prefix("by "));
-        let provenance = by.map_or(Provenance::Unknown, Provenance::parse);
+        let lineage = by.map_or(Lineage::Unknown, Lineage::parse);
         let cpu_seconds = match lines.next_if(|line| line.starts_with("cpu ")) {
             None => None,
             Some(line) => Some(line.strip_prefix("cpu ")?.parse().ok()?),
@@ -134,7 +134,7 @@ impl Record {
             "removes" => false,
             _ => return None,
         };
-        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds, cpu_seconds, provenance };
+        let record = Self { tree: tree.parse().ok()?, plain, layer, seconds, cpu_seconds, lineage };
         lines.next().is_none().then_some(record)
     }
 }
@@ -151,15 +151,14 @@ mod tests {
             layer: Some((Digest::of(b"layer"), 1024)),
             seconds: 0.25,
             cpu_seconds: Some(0.5),
-            provenance: Provenance::Made { builder: Digest::of(b"builder"), twins: None },
+            lineage: Lineage::Made { builder: Digest::of(b"builder"), twins: None },
         };
         let bytes = whole.encode();
         assert_eq!(Record::decode(&bytes), Some(whole.clone()));
         for length in 0..bytes.len() {
             assert_eq!(Record::decode(&bytes[..length]), None, "cut at {length}");
         }
-        let bare =
-            Record { layer: None, plain: true, cpu_seconds: None, provenance: Provenance::Unknown, ..whole };
+        let bare = Record { layer: None, plain: true, cpu_seconds: None, lineage: Lineage::Unknown, ..whole };
         assert_eq!(Record::decode(&bare.encode()), Some(bare));
     }
 

@@ -12,9 +12,9 @@ use super::workers::Order;
 use super::{Built, Engine};
 use crate::drivers::{self, Foreign};
 use crate::error::Error;
+use crate::lineage::{self, Lineage};
 use crate::logs::Logs;
 use crate::progress::Event;
-use crate::provenance::{self, Provenance};
 use crate::record::{BuildRecord, Origin, host_facts};
 
 /// The label that carries a package's version.
@@ -35,14 +35,14 @@ impl Package<'_> {
             return Ok(built);
         }
         let plan = self.plan(None)?;
-        let (layers, steps, provenance) = match self.engine.options.foreign {
+        let (layers, steps, lineage) = match self.engine.options.foreign {
             None => {
                 let mut build = Build::new(self, &plan, true)?;
                 let files = build.run();
                 if self.source.application.is_some() {
                     super::last_build::remember(self, &build.found)?;
                 }
-                (files?.layers, Some(build.take_times()), build.provenance)
+                (files?.layers, Some(build.take_times()), build.lineage)
             }
             Some(foreign) => (self.build_with(foreign, &plan)?, None, self.engine.builder.with(None)),
         };
@@ -51,7 +51,7 @@ impl Package<'_> {
         let own: usize = drivers::layered(&plan).iter().map(|stage| plan.stages[*stage].steps.len()).sum();
         let inherited = if self.source.application.is_some() { layers.len() - own } else { 0 };
         let mut built = self.seal(config, &layers, inherited, started)?;
-        built.record.host = self.engine.host(provenance);
+        built.record.host = self.engine.host(lineage);
         if let Some(steps) = steps {
             built.steps = StepTime::sum(&steps);
             built.record.cpu_milliseconds =
@@ -167,7 +167,7 @@ impl Package<'_> {
 
 impl Engine {
     /// What a record says about a build on this machine.
-    pub(super) fn host(&self, provenance: Provenance) -> Vec<(String, String)> {
+    pub(super) fn host(&self, lineage: Lineage) -> Vec<(String, String)> {
         let mut host = host_facts(self.trees.ownership(), self.options.circumstances.cpus);
         if self.is_emulating() {
             host.push((super::record::EMULATOR.to_owned(), crate::emulator::NAME.to_owned()));
@@ -175,7 +175,7 @@ impl Engine {
         if self.options.network {
             host.push((super::record::NETWORK.to_owned(), "allowed".to_owned()));
         }
-        host.push((provenance::FACT.to_owned(), provenance.to_string()));
+        host.push((lineage::FACT.to_owned(), lineage.to_string()));
         host
     }
 }

@@ -11,8 +11,8 @@ use cairn_core::json::Value;
 use cairn_core::store::{self, Store};
 use cairn_core::tree::Name;
 
+use crate::lineage::{self, Lineage};
 use crate::owner::Ownership;
-use crate::provenance::{self, Provenance};
 
 /// The fact of a build with `--allow-network`.
 pub(super) const NETWORK: &str = "network";
@@ -22,7 +22,7 @@ pub(super) const EMULATOR: &str = "emulator";
 /// Where the image came from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// It was built in this store, or in one that this is a copy of: [`provenance`] tells which.
+    /// It was built in this store, or in one that this is a copy of: [`lineage`] tells which.
     Built,
     /// It was pulled, or taken from a mirror, and was trusted then.
     Pulled,
@@ -149,13 +149,13 @@ impl BuildRecord {
 
     /// The image of the twins that any of its steps ran with.
     pub fn twins(&self) -> Option<Digest> {
-        let Provenance::Made { twins, .. } = self.provenance()? else { return None };
+        let Lineage::Made { twins, .. } = self.lineage()? else { return None };
         twins
     }
 
     /// `None` in a record of an earlier release.
-    pub(crate) fn provenance(&self) -> Option<Provenance> {
-        self.fact(provenance::FACT).map(Provenance::parse)
+    pub(crate) fn lineage(&self) -> Option<Lineage> {
+        self.fact(lineage::FACT).map(Lineage::parse)
     }
 
     fn fact(&self, name: &str) -> Option<&str> {

@@ -3,9 +3,9 @@
 use cairn_core::digest::Digest;
 use cairn_core::store::{self, Store};
 
+use super::Builder;
 use super::Engine;
 use super::record::{BuildRecord, Origin};
-use crate::provenance::Builder;
 use crate::steps::Key;
 
 /// Who has reproduced the build of this record, according to its store.

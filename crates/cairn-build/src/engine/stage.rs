@@ -29,10 +29,10 @@ use crate::copy::Copy;
 use crate::copy::upper::Upper;
 use crate::error::{Cause, Error, StepFailure};
 use crate::layer;
+use crate::lineage::Lineage;
 use crate::logs::Logs;
 use crate::owner::{self, LinkOwners};
 use crate::progress::{self, Event};
-use crate::provenance::Provenance;
 use crate::steps::{Key, Record};
 use crate::times::{Comparison, Origins};
 use crate::view::{Layer, View};
@@ -60,7 +60,7 @@ pub struct Build<'a> {
     /// What has been taken from the store or executed, in order.
     times: Vec<StepTime>,
     /// That of all those steps together.
-    pub(super) provenance: Provenance,
+    pub(super) lineage: Lineage,
     /// The step at hand, counted from 1.
     pub(super) index: usize,
 
@@ -171,7 +171,7 @@ impl<'a> Build<'a> {
             partial: None,
             logs: Logs::new(&package.engine.store.logs(), &package.source.log_name()),
             times: Vec::new(),
-            provenance: package.engine.builder.with(None),
+            lineage: package.engine.builder.with(None),
             index: 0,
             total: plan.stages.iter().map(|stage| stage.steps.len()).sum(),
             found: Vec::new(),
@@ -222,7 +222,7 @@ impl<'a> Build<'a> {
 
     /// Notes and tells that a step is done. It has no record if there was nothing to execute.
     pub(super) fn done(&mut self, at: At<'_>, record: Option<&Record>, cached: bool) {
-        self.provenance = record.map_or(self.provenance, |record| self.provenance.and(record.provenance));
+        self.lineage = record.map_or(self.lineage, |record| self.lineage.and(record.lineage));
         let (seconds, cpu_seconds) =
             record.map_or((0.0, Some(0.0)), |record| (record.seconds, record.cpu_seconds));
         let step = self.shown(at);
@@ -454,9 +454,9 @@ impl<'a> Build<'a> {
         }
         let tree = if engine.reuses(self.package.name) { key } else { fresh(&key) };
         let twins = engine.options.twins.as_ref().filter(|_| matches!(at.step.op, Op::Run(_)));
-        let provenance = engine.builder.with(twins.map(|twins| twins.image));
+        let lineage = engine.builder.with(twins.map(|twins| twins.image));
         let mut record =
-            Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None, provenance };
+            Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None, lineage };
         if at.output != Output::Tree {
             let layer = self.layer(at, &root, &made.links, &files.chain)?;
             record.layer = Some((layer.digest, layer.size));

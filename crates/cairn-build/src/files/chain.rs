@@ -11,8 +11,8 @@ use cairn_core::digest::Digest;
 use cairn_core::store::{self, Store};
 use cairn_core::tar::Owners;
 
+use crate::lineage::Lineage;
 use crate::owner::{LinkOwners, Ownership};
-use crate::provenance::Provenance;
 use crate::steps::{Key, Record};
 use crate::view::{Layer, View};
 
@@ -161,7 +161,7 @@ impl Trees {
             layer: None,
             seconds: 0.0,
             cpu_seconds: None,
-            provenance: Provenance::Unknown,
+            lineage: Lineage::Unknown,
         };
         self.store.put_step(&key, &record.encode())?;
         Ok(Tree { id: *digest, plain })

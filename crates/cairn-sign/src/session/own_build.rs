@@ -1,7 +1,7 @@
 //! A vote says that the signer's machine built the image, with tools that the team trusts.
 
 use super::Session;
-use cairn_build::provenance::Builder;
+use cairn_build::Builder;
 use cairn_build::record::BuildRecord;
 use cairn_build::reproduce;
 use cairn_core::failure::{Failure, Result, doing};
