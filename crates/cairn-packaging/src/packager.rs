@@ -1,5 +1,6 @@
 //! What `new` and `update` work with.
 
+use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::report::Report;
@@ -7,6 +8,7 @@ use cairn_core::store::{Store, TempDir};
 use cairn_core::tree::Tree;
 use cairn_fetch::fetch::Fetcher;
 use cairn_fetch::{snapshot, sources};
+use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
 
@@ -41,6 +43,11 @@ impl Packager<'_> {
     /// Where the snapshot archive has a file that an index listed at `date`.
     pub(crate) fn snapshot(&self, date: u64, pool: &str) -> String {
         snapshot::url(self.fetcher.mirrors.snapshot_base().unwrap_or(snapshot::BASE), date, pool)
+    }
+
+    /// Writes files by their paths in the tree.
+    pub(crate) fn write(&self, files: &BTreeMap<String, String>) -> Result<()> {
+        files.iter().try_for_each(|(path, text)| write_whole(&self.root.join(path), text.as_bytes()))
     }
 
     pub(crate) fn scratch(&self) -> Result<TempDir> {

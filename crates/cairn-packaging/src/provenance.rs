@@ -5,18 +5,16 @@
 //! origins     the table of origins, and which changes must stand out
 //! lookup      finding an origin in Debian's indexes, with `signature`, or with `registries`
 //! check       running provenance/check on an archive, in the sandbox, with `generators`
-//! record      writing both kinds of record, for `cairn update`
-//! show        both, for `cairn review`
+//! record      writing both kinds of record, for `cairn update --records`
 //! ```
 
-mod check;
+pub(crate) mod check;
 mod generators;
-mod lookup;
+pub(crate) mod lookup;
 pub mod origins;
 pub mod record;
 mod registries;
-pub mod show;
-mod signature;
+pub(crate) mod signature;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
@@ -31,22 +29,22 @@ type Files = BTreeMap<String, String>;
 
 /// A source that needs a record.
 #[derive(Clone)]
-struct Subject {
-    package: Name,
-    checksum: Digest,
-    url: SourceUrl,
+pub(crate) struct Subject {
+    pub package: Name,
+    pub checksum: Digest,
+    pub url: SourceUrl,
     /// Its path in Debian's archive.
-    pool: Option<String>,
+    pub pool: Option<String>,
     /// The key that signed it or its predecessor.
-    key: Option<String>,
+    pub key: Option<String>,
 }
 
 /// A file of the tree. A missing one is empty.
-fn read(root: &Path, path: &str) -> Result<String> {
+pub(crate) fn read(root: &Path, path: &str) -> Result<String> {
     Ok(read_text(root, path).map_err(doing(format!("read {path}")))?.unwrap_or_default())
 }
 
 /// The diffs from the last check of a source on this machine.
-fn diff_path(store: &Store, source: &Digest) -> PathBuf {
+pub(crate) fn diff_path(store: &Store, source: &Digest) -> PathBuf {
     store.logs().join(format!("generated-{}.diff", source.hex()))
 }

@@ -3,6 +3,7 @@
 //! ```text
 //! files      the two definitions, line by line; their hashes decide what has changed
 //! sources    each new source beside the earlier one that is most like it
+//! records    the origins of the sources, and the checks of their generated files
 //! compare    two archives, or two files
 //! history    earlier texts from git, found by their hashes
 //! ```
@@ -15,6 +16,7 @@ mod compare;
 pub mod files;
 pub mod history;
 mod listing;
+pub mod records;
 pub mod sources;
 
 use cairn_build::Sources;

@@ -6,6 +6,7 @@
 //! registry    the same for crates, npm and PyPI
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
+//! records     the provenance of its new sources
 //! apply       download and write; with `commit` also build, test, record and commit, with the CVEs from `cves`
 //! ```
 
@@ -16,6 +17,7 @@ mod cves;
 mod debian;
 pub mod edit;
 pub mod plan;
+mod records;
 mod registry;
 pub(crate) mod upstream;
 

@@ -70,7 +70,7 @@ impl Origin {
         Some(format!("{what}: {}: {self}; before, {}: {old}", self.file, old.file))
     }
 
-    pub(super) fn parse(fields: &[&str]) -> Option<(Digest, Origin)> {
+    pub(crate) fn parse(fields: &[&str]) -> Option<(Digest, Origin)> {
         let [checksum, word, file, evidence, rest @ ..] = fields else { return None };
         let unsigned = [Kind::Unknown, Kind::Repacked, Kind::Registry, Kind::Debian, Kind::Tree];
         let kind = match (*word, rest) {
@@ -103,7 +103,7 @@ pub fn read(root: &Path) -> Result<Origins> {
 }
 
 /// Sorted by file name, so that a diff shows a release beside its predecessor.
-pub(super) fn text(origins: &Origins) -> String {
+pub(crate) fn text(origins: &Origins) -> String {
     let mut sorted = Vec::from_iter(origins);
     sorted.sort_by_key(|(_, origin)| &origin.file);
     let mut text = HEADING.to_owned();

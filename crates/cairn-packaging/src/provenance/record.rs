@@ -1,11 +1,9 @@
-//! Writing records: for the sources of an update, or for all that lack one.
+//! Writing records for the sources that lack one.
 
 use super::check::Checker;
 use super::origins::{self, Kind, Origins};
 use super::{Files, Subject, diff_path, lookup};
-use crate::update::commit::write;
-use crate::update::plan::Plan;
-use crate::{Packager, mirror_table, variant};
+use crate::{Packager, mirror_table};
 use cairn_build::Engine;
 use cairn_build::seeds::generated::{self, DIRECTORY, Records};
 use cairn_core::failure::{Failure, Result};
@@ -25,7 +23,7 @@ pub struct Options {
 }
 
 /// Each source of these packages, once.
-fn subjects<'a>(
+pub(crate) fn subjects<'a>(
     packager: &Packager<'_>,
     packages: impl Iterator<Item = &'a Package>,
     known: &Origins,
@@ -100,7 +98,7 @@ fn complete_origins(
         }
     }
     files.insert(origins::FILE.to_owned(), origins::text(&known));
-    write(packager.root, &files)
+    packager.write(&files)
 }
 
 fn complete_archive(
@@ -110,7 +108,7 @@ fn complete_archive(
     Subject { checksum, url, .. }: &Subject,
     options: Options,
 ) -> Result<()> {
-    let save = |text: &str| write(packager.root, &[(generated::path(checksum), text.to_owned())].into());
+    let save = |text: &str| packager.write(&[(generated::path(checksum), text.to_owned())].into());
     let download = || packager.download(&url.to_string(), &[], checksum);
     let old = records.text(checksum)?.unwrap_or_default();
     let (mut rebuilt, mut compared): (String, String) =
@@ -131,7 +129,7 @@ fn complete_archive(
     Ok(())
 }
 
-fn describe(
+pub(crate) fn describe(
     packager: &Packager<'_>,
     records: &Records,
     subject: &Subject,
@@ -144,69 +142,4 @@ fn describe(
     }
     let summary = format!("{}: {}", subject.url.file_name(), record.summary());
     Ok(std::iter::once(summary).chain(record.left_to_read()).collect())
-}
-
-/// Adds the records of an update's new sources to its plan. A check that cannot run only leaves a remark, and the
-/// generators are built only if `may_build` is set, so that nothing here holds up a security fix.
-pub(crate) fn extend(
-    packager: &Packager<'_>,
-    engine: &dyn Fn() -> Result<Engine>,
-    plan: &mut Plan,
-    may_build: bool,
-) {
-    if let Err(why) = try_extend(packager, engine, plan, may_build) {
-        let name = &plan.edits[0].package;
-        plan.remarks.push(format!("NOT CHECKED: {}; run `cairn update --records {name}`", why.line()));
-    }
-}
-
-fn try_extend(
-    packager: &Packager<'_>,
-    engine: &dyn Fn() -> Result<Engine>,
-    plan: &mut Plan,
-    may_build: bool,
-) -> Result<()> {
-    let Some(records) = Records::open(packager.root)? else { return Ok(()) };
-    let subjects = extend_origins(packager, plan)?;
-    for subject in subjects.iter().filter(|one| generated::applies(&one.package, &one.url)) {
-        let engine = engine()?;
-        let checker = Checker::new(packager, &engine);
-        if let Some(name) = checker.unbuilt()?.last().filter(|_| !may_build) {
-            return Err(Failure::failed(format!(
-                "the check of generated files needs {name}, which is not built"
-            )));
-        }
-        let text = checker.compare(&subject.checksum, &subject.url.file_name())?;
-        plan.remarks.extend(describe(packager, &records, subject, &text)?);
-        plan.files.insert(generated::path(&subject.checksum), text);
-    }
-    Ok(())
-}
-
-/// Returns the sources that the update brings.
-fn extend_origins(packager: &Packager<'_>, plan: &mut Plan) -> Result<Vec<Subject>> {
-    let (before, mut known) = (&packager.tree.packages, origins::read(packager.root)?);
-    let edited =
-        plan.edits.iter().filter_map(|edit| variant::with_text(&before[&edit.package], edit.text.clone()));
-    let mut subjects = subjects(packager, Vec::from_iter(edited).iter(), &known);
-    subjects.retain(|one| !before[&one.package].needs.sources.contains_key(&one.checksum));
-    for subject in &mut subjects {
-        if let Some(replacement) = plan.replacements.iter().find(|one| one.new.checksum == subject.checksum) {
-            subject.pool.clone_from(&replacement.new.pool);
-            subject.key = known.get(&replacement.old).and_then(|old| old.key()).map(str::to_owned);
-        }
-    }
-    let unrecorded =
-        Vec::from_iter(subjects.iter().filter(|one| !known.contains_key(&one.checksum)).cloned());
-    known.extend(lookup::all(packager, &unrecorded, &mut plan.files)?);
-    for replacement in &plan.replacements {
-        let Some(new) = known.get(&replacement.new.checksum) else { continue };
-        let alarm = known.get(&replacement.old).and_then(|old| new.alarm(old));
-        let remark = alarm.unwrap_or_else(|| format!("{}: {new}", new.file));
-        if !plan.remarks.contains(&remark) {
-            plan.remarks.push(remark);
-        }
-    }
-    plan.files.insert(origins::FILE.to_owned(), origins::text(&known));
-    Ok(subjects)
 }

@@ -2,8 +2,7 @@
 
 use super::history::{earlier, sources_of};
 use super::listing::{Listed, Listing};
-use super::{Review, compare, sources};
-use crate::provenance;
+use super::{Review, compare, records, sources};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::Package;
@@ -25,7 +24,7 @@ pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result
     }
     let Some(old_recipe) = old.recipe else {
         sources::show(out, None, &package.needs.sources)?;
-        return provenance::show::records(out, package, &[]);
+        return records::show(out, package, &[]);
     };
     if old.sources == new.sources {
         return Ok(());
@@ -33,7 +32,7 @@ pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result
     let mut addresses = sources_of(package, &earlier(out.root, &recipe, old_recipe).unwrap_or_default());
     let before = old.sources.iter().map(|hash| (*hash, addresses.remove(hash))).collect();
     sources::show(out, Some(&before), &package.needs.sources)?;
-    provenance::show::records(out, package, &Vec::from_iter(before.into_keys()))
+    records::show(out, package, &Vec::from_iter(before.into_keys()))
 }
 
 fn show_entry(out: &Review<'_>, path: &str, was: Option<Listed>, is: Option<Listed>) -> Result<()> {

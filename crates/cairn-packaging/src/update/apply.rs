@@ -1,10 +1,9 @@
 //! Going through proposals. One that fails leaves its package as it was, and does not stop the others.
 
-use super::Proposal;
 use super::commit::{self, Builder};
 use super::plan::{Plan, plan};
+use super::{Proposal, records};
 use crate::Packager;
-use crate::provenance::record;
 use cairn_build::Engine;
 use cairn_core::failure::{Result, doing};
 use cairn_core::parallel;
@@ -67,10 +66,10 @@ fn one(
         packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
     });
     downloads.into_iter().collect::<Result<()>>()?;
-    record::extend(packager, engine, &mut plan, matches!(mode, Mode::Commit(_)) && !proposal.is_fix);
+    records::extend(packager, engine, &mut plan, matches!(mode, Mode::Commit(_)) && !proposal.is_fix);
     match mode {
         Mode::Commit(builder) => builder.commit(packager, proposal, &plan)?,
-        _ => commit::write(packager.root, &plan.files)?,
+        _ => packager.write(&plan.files)?,
     }
     Ok(Some(plan))
 }

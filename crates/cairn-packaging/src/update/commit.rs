@@ -50,11 +50,6 @@ pub(super) fn affected(tree: &Tree, changed: BTreeSet<Name>) -> Result<BTreeSet<
     Ok(graph::affected(&order, changed))
 }
 
-/// Writes files by their paths below `root`.
-pub(crate) fn write(root: &Path, files: &BTreeMap<String, String>) -> Result<()> {
-    files.iter().try_for_each(|(path, text)| write_whole(&root.join(path), text.as_bytes()))
-}
-
 impl Builder<'_> {
     pub(super) fn commit(&self, packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Result<()> {
         let (root, copy) = (packager.root, packager.scratch()?);
@@ -63,7 +58,7 @@ impl Builder<'_> {
         program::run(
             Command::new("cp").arg("-RHp").args(parts.iter().filter(|part| part.exists())).arg(copy.path()),
         )?;
-        write(copy.path(), &plan.files)?;
+        Packager { root: copy.path(), ..*packager }.write(&plan.files)?;
         let (rebuilt, tests) = self.build(copy.path(), plan)?;
         let mut files = plan.files.clone();
         for path in rebuilt.iter().map(|name| format!("digests/{}.txt", name.group())) {
@@ -77,7 +72,7 @@ impl Builder<'_> {
         if Git::Clone(root).text(&["rev-parse", "HEAD"])? != head {
             return Err(Failure::failed("another commit was made during the build"));
         }
-        commit_files(root, &files, &message)
+        commit_files(packager, &files, &message)
     }
 
     /// Builds and tests all that the plan affects, and records the digests. Returns the packages and the number of tests.
@@ -153,13 +148,15 @@ fn message(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> String 
 }
 
 /// Commits exactly these files. If git refuses, for example because of a hook, they are restored.
-fn commit_files(root: &Path, files: &BTreeMap<String, String>, message: &str) -> Result<()> {
+fn commit_files(packager: &Packager<'_>, files: &BTreeMap<String, String>, message: &str) -> Result<()> {
+    let root = packager.root;
     let paths: Vec<&str> = files.keys().map(String::as_str).collect();
     let before: Vec<_> = paths.iter().map(|path| (root.join(path), fs::read(root.join(path)).ok())).collect();
     let on_paths = |arguments: &[&str]| {
         Git::Clone(root).text(&[arguments, &["--"], &paths].concat()).map_err(Failure::from)
     };
-    let result = write(root, files)
+    let result = packager
+        .write(files)
         .and_then(|()| on_paths(&["add"]))
         .and_then(|_| on_paths(&["commit", "--quiet", "-m", message]));
     if result.is_err() {

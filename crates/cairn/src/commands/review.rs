@@ -6,9 +6,8 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::graph::definition_list;
 use cairn_core::json::Value;
 use cairn_core::tree::{Name, Package};
-use cairn_packaging::provenance;
 use cairn_packaging::review::history::History;
-use cairn_packaging::review::{Review, definition, files, sources};
+use cairn_packaging::review::{Review, definition, files, records, sources};
 use cairn_sign::reviews::{self, Change, Shown};
 use cairn_sign::signer::current_person;
 use cairn_trust::gate::Gate;
@@ -140,6 +139,6 @@ impl Reading<'_> {
         out.text(history.changes(&base)?);
         let old = history.sources(&base).into_iter().map(|(hash, source)| (hash, Some(source))).collect();
         sources::show(out, Some(&old), &package.needs.sources)?;
-        provenance::show::records(out, package, &Vec::from_iter(old.into_keys()))
+        records::show(out, package, &Vec::from_iter(old.into_keys()))
     }
 }

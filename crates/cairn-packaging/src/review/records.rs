@@ -1,9 +1,9 @@
 //! The records of a package's sources, for its reviewer.
 
-use super::origins::{self, Kind, Origin, Origins};
-use super::signature::{Keyring, key_path};
-use super::{diff_path, read};
-use crate::review::Review;
+use super::Review;
+use crate::provenance::origins::{self, Kind, Origin, Origins};
+use crate::provenance::signature::{Keyring, key_path};
+use crate::provenance::{diff_path, read};
 use cairn_build::seeds::generated::{self, Records};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
@@ -13,7 +13,7 @@ use cairn_fetch::git::Git;
 use std::fs;
 
 /// `old` are the sources of the version that the package is compared with.
-pub fn records(out: &Review<'_>, package: &Package, old: &[Digest]) -> Result<()> {
+pub fn show(out: &Review<'_>, package: &Package, old: &[Digest]) -> Result<()> {
     let new = &package.needs.sources;
     let Some(records) = Records::open(out.root)?.filter(|_| !new.is_empty() && package.application.is_none())
     else {
