@@ -102,10 +102,12 @@ fn statement(cve: &str, fixes: &Fixes<'_>) -> serde_json::Value {
 
 /// OSV's schema allows only registered id prefixes and ecosystems, and cairn has neither. So the id
 /// starts with `x_`, and the package is named in `database_specific`.
+///
+/// The range has no end: an image with the same version, or with a later one, may lack the patch.
 fn osv(cve: &str, day: &str, fixes: &Fixes<'_>) -> Value {
     let affected = fixes.values().map(|(component, images)| {
         json!({
-            "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": component.version}]}],
+            "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}]}],
             "database_specific": {"name": component.name, "purl": component.purl, "fixed_images": images},
         })
     });
@@ -163,5 +165,14 @@ mod tests {
         for part in [r#""id":"x_CAIRN-CVE-2025-9086""#, "pkg:generic/curl@8.14.1", &images[0].image.hex()] {
             assert!(record.contains(part), "{part} in {record}");
         }
+    }
+
+    #[test]
+    fn an_unpatched_image_of_the_same_version_is_not_called_fixed() {
+        let ([patched], [unpatched]) = (image(&[CURL]), image(&[&CURL.replace("fix", "advisory")]));
+        let images = [patched, Scanned { image: Digest::of(b"old"), ..unpatched }];
+        let record = osv("CVE-2030-1111", "", &fixes_by_cve(&images)["CVE-2030-1111"]).compact();
+        assert!(record.contains(r#""events":[{"introduced":"0"}]"#), "{record}");
+        assert_eq!(images.map(|one| record.contains(&one.image.hex())), [true, false]);
     }
 }
