@@ -52,8 +52,11 @@ pub fn translate(own: &str, old: &str, new: &str) -> Option<String> {
     if own == old {
         return Some(new.to_owned());
     }
-    if old.strip_prefix(own).is_some_and(|rest| rest.starts_with(".post")) {
-        return new.split(".post").next().map(str::to_owned);
+    // The package leaves out Python's post-release, or Java's build number.
+    for suffix in [".post", "+"] {
+        if old.strip_prefix(own).is_some_and(|rest| rest.starts_with(suffix)) {
+            return new.split(suffix).next().map(str::to_owned);
+        }
     }
     let (ours, old, new) = (parts(own), parts(old), parts(new));
     // A single short number occurs in other versions by chance.
@@ -113,6 +116,8 @@ mod tests {
             ("20241231", "2.0.20241231", "2.0.20260126", Some("20260126")),
             ("27.1", "2.1.1+27.1", "2.2.0+28.3", Some("28.3")),
             ("3.0.7", "3.0.7.post0", "3.0.8", Some("3.0.8")),
+            ("25.0.5.1", "25.0.5.1+2", "25.0.6+9", Some("25.0.6")),
+            ("25", "25+36", "25.0.1+8", Some("25.0.1")),
             ("2", "6.2", "6.3", None),
             ("1.15", "3.0.1", "3.0.2", None),
         ] {

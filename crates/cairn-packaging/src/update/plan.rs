@@ -129,6 +129,7 @@ impl Planner<'_> {
                     .extend([named('_'), named('-')].into_iter().filter(|(old, new)| !new.starts_with(old)));
             }
             renames.extend(branch_names(one, release));
+            renames.extend(build_number(one, release));
         }
         if labels.is_empty() {
             return Ok(());
@@ -411,6 +412,12 @@ fn branch_names(upstream: &Upstream, release: &Release) -> Vec<Pair> {
     let number = |name: &str| name[index::family(name).len()..].to_owned();
     let numbers = Some((number(&upstream.name), number(&upload.name))).filter(|(old, _)| old.contains('.'));
     numbers.into_iter().chain([(upstream.name.clone(), upload.name.clone())]).collect()
+}
+
+/// OpenJDK's configure script is given the 9 of 25.0.6+9.
+fn build_number(upstream: &Upstream, release: &Release) -> Option<Pair> {
+    let option = |version: &str| Some(format!("--with-version-build={}", version.split_once('+')?.1));
+    option(&upstream.version).zip(option(&release.version))
 }
 
 fn rename(text: &str, renames: &[Pair]) -> String {
