@@ -6,6 +6,8 @@
 #![forbid(unsafe_code)]
 
 pub mod atomic;
+#[cfg(feature = "date")]
+pub mod branches;
 pub mod containerfile;
 #[cfg(feature = "date")]
 pub mod date;

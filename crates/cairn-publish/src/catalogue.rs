@@ -12,6 +12,7 @@ mod picture;
 mod upstream;
 mod usage;
 
+use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::tree::Name;
@@ -53,6 +54,7 @@ pub struct Site {
     /// What the list of images was made of, as a commit.
     pub state: String,
     pub team: Team,
+    pub branches: Branches,
     /// Where the directory is served; empty if it is not known.
     pub url: String,
     /// The fingerprint of the first root; `None` in a tree without signers.

@@ -4,6 +4,7 @@ use super::Request;
 use crate::catalogue::{Site, Team};
 use crate::directory::{Directory, Error};
 use crate::repository::Repository;
+use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::{decode, redact};
@@ -30,6 +31,7 @@ pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Resul
     let mut roots = judge.into_iter().flat_map(|judge| fingerprints(&judge.trust));
     Ok(Site {
         team,
+        branches: Branches::load(request.root)?,
         repository: repository.map(|repository| repository.place.clone()).unwrap_or_default(),
         url: repository.map(Repository::site).unwrap_or_default(),
         state: from_history(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),

@@ -10,6 +10,8 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::tree::summary;
 use cairn_core::tree::{Configs, Name, Package};
+#[cfg(feature = "whole")]
+use cairn_core::{branches::Branches, date};
 use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
 
@@ -112,6 +114,9 @@ pub fn show(workspace: &Workspace, args: &Named, output: Output) -> Result<()> {
     let elsewhere = origin.filter(|origin| !origin.is_local());
     let listed = Listed { built: listed.built && elsewhere.is_none(), ..listed };
     let needs = listed.package.dependencies();
+    // The program of a first build has no library for dates.
+    #[cfg(feature = "whole")]
+    let branch = Branches::load(workspace.root()?)?.branch(&name, version(&listed)).cloned();
     if output.json {
         let mut members = members(&listed);
         members.push(("needs", Value::strings(needs.iter().map(|need| need.as_str()))));
@@ -119,6 +124,11 @@ pub fn show(workspace: &Workspace, args: &Named, output: Output) -> Result<()> {
         members.push(("origin", origin.map_or(Value::Null, |origin| origin.name().into())));
         members.push(("to_build", Value::strings(left.iter().map(Name::as_str))));
         members.push(("about_ms", milliseconds(tasks.left(|_| 0.0))));
+        #[cfg(feature = "whole")]
+        if let Some(branch) = branch {
+            members.push(("branch", branch.name.into()));
+            members.push(("end_of_support", branch.end.map_or(Value::Null, |end| date::show(end.0).into())));
+        }
         print_json(&Value::object(members));
         return Ok(());
     }
@@ -138,6 +148,10 @@ pub fn show(workspace: &Workspace, args: &Named, output: Output) -> Result<()> {
             count(more - 1, "package"),
             duration(tasks.left(|_| 0.0))
         ),
+    }
+    #[cfg(feature = "whole")]
+    if let Some(branch) = branch {
+        println!("branch: {branch}");
     }
     if !needs.is_empty() {
         println!("needs:  {}", needs.iter().map(|need| need.as_str()).collect::<Vec<_>>().join(" "));
