@@ -51,10 +51,8 @@ impl Fixes {
     pub fn missing(&self, definition: &str) -> Vec<String> {
         let mut known: BTreeSet<String> = cve_numbers(definition).into_iter().collect();
         let patterns = patterns(definition);
-        let names = self.series.lines().filter_map(|line| line.split_whitespace().next());
-        for name in names.filter(|name| patterns.iter().any(|pattern| fits(pattern, name))) {
-            known.extend(cve_numbers(name));
-            known.extend(self.patches.get(name).into_iter().flat_map(|text| cve_numbers(text)));
+        for name in self.names().filter(|name| patterns.iter().any(|pattern| fits(pattern, name))) {
+            known.extend(self.cves_of(name));
         }
         let (later, first) = self.since_release();
         // The first entry of a version also tells what upstream itself fixed in it.
@@ -62,6 +60,22 @@ impl Fixes {
         let first = cve_numbers(first).into_iter().filter(|number| patched.contains(number));
         let fixed: BTreeSet<String> = cve_numbers(later).into_iter().chain(first).collect();
         fixed.into_iter().filter(|number| !known.contains(number)).collect()
+    }
+
+    /// The patches that name one of `cves`.
+    pub fn patches_for(&self, cves: &[String]) -> Vec<&str> {
+        self.names().filter(|name| self.cves_of(name).iter().any(|cve| cves.contains(cve))).collect()
+    }
+
+    /// The patches that Debian applies, in order.
+    fn names(&self) -> impl Iterator<Item = &str> {
+        let names = self.series.lines().filter_map(|line| line.split_whitespace().next());
+        names.filter(|name| !name.starts_with('#'))
+    }
+
+    /// The CVEs in the name and text of a patch.
+    fn cves_of(&self, patch: &str) -> Vec<String> {
+        [patch, self.patches.get(patch).map_or("", String::as_str)].map(cve_numbers).concat()
     }
 
     /// The CVEs in the changelog entries, newest first, up to the first version that `is_old` accepts.
@@ -72,7 +86,7 @@ impl Fixes {
 
     /// The CVEs that the patches name.
     fn patched(&self) -> BTreeSet<String> {
-        self.patches.iter().flat_map(|(name, text)| [cve_numbers(name), cve_numbers(text)].concat()).collect()
+        self.patches.keys().flat_map(|name| self.cves_of(name)).collect()
     }
 
     /// The entries that have the newest entry's upstream version: the later ones, and the first.

@@ -5,7 +5,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
-use cairn_core::tree::Tree;
+use cairn_core::tree::{Name, Tree, read_text};
 use cairn_fetch::fetch::Fetcher;
 use cairn_fetch::{snapshot, sources};
 use std::collections::BTreeMap;
@@ -43,6 +43,13 @@ impl Packager<'_> {
     /// Where the snapshot archive has a file that an index listed at `date`.
     pub(crate) fn snapshot(&self, date: u64, pool: &str) -> String {
         snapshot::url(self.fetcher.mirrors.snapshot_base().unwrap_or(snapshot::BASE), date, pool)
+    }
+
+    /// The seconds that each package takes to build, according to `times.tsv`.
+    pub(crate) fn times(&self) -> Result<BTreeMap<Name, u32>> {
+        let text = read_text(self.root, "times.tsv").map_err(doing("read times.tsv"))?.unwrap_or_default();
+        let rows = text.lines().filter_map(|line| line.split_once('\t'));
+        Ok(rows.filter_map(|(seconds, name)| Some((name.parse().ok()?, seconds.parse().ok()?))).collect())
     }
 
     /// Writes files by their paths in the tree.

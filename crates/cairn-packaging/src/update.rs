@@ -2,23 +2,29 @@
 //!
 //! ```text
 //! upstream    the projects that a definition downloads, and their versions
+//! support     the branch in use, and the branches that may follow it
 //! debian      which release in Debian's indexes is a fix, and which the newest
 //! registry    the same for crates, npm and PyPI
+//! patches     Debian's security patches, for definitions that take none yet
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
 //! records     the provenance of its new sources
+//! batch       which fixes are built together, and in which order
 //! apply       download and write; with `commit` also build, test, record and commit, with the CVEs from `cves`
 //! ```
 
 pub mod apply;
+mod batch;
 pub mod check;
 pub mod commit;
 mod cves;
 mod debian;
 pub mod edit;
+mod patches;
 pub mod plan;
 mod records;
 mod registry;
+mod support;
 pub(crate) mod upstream;
 
 use crate::Packager;
@@ -28,6 +34,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Package, RECIPE};
 use cairn_fetch::index::Listed;
+use patches::Patches;
 use std::path::Path;
 use upstream::Upstream;
 
@@ -59,6 +66,8 @@ struct Newer {
     fix: Option<Release>,
     /// The newest of all, if it is on another branch.
     latest: Option<Release>,
+    /// Why a still newer one was passed over.
+    objection: Option<String>,
 }
 
 /// Sources of one package that should move.
@@ -67,6 +76,8 @@ pub struct Proposal {
     pub package: Name,
     pub is_fix: bool,
     moves: Vec<(Upstream, Release)>,
+    /// If set, the one source keeps its version and gains these.
+    patches: Option<Patches>,
 }
 
 impl Proposal {
@@ -77,7 +88,10 @@ impl Proposal {
 
     /// The release that it is mainly about.
     pub fn version(&self) -> &str {
-        self.moves.first().map_or("", |(_, release)| &release.version)
+        match &self.patches {
+            Some(patches) => patches.upload.revision(),
+            None => self.moves.first().map_or("", |(_, release)| &release.version),
+        }
     }
 }
 

@@ -1,15 +1,19 @@
 //! What version numbers say: branch, maturity, and how one spelling maps to another.
 
+use cairn_core::branches::Branches;
 use cairn_core::tree::Name;
 
 /// Groups that pin versions on purpose: the bootstrap chain, and lists made from lock files.
 const PINNED: [&str; 3] = ["bootstrap", "crates", "modules"];
 
 /// Whether a package keeps its own version. One that is named after its branch, like `go-1.24`, does.
-/// So does `linux-headers`, or every fix in the kernel would rebuild what uses its headers.
-pub(crate) fn is_pinned(name: &Name) -> bool {
+/// So does `linux-headers`, or every fix in the kernel would rebuild what uses its headers, and so does
+/// a tool that only builds others.
+pub(crate) fn is_pinned(name: &Name, branches: &Branches) -> bool {
     let is_pin = |text: &str| text == "headers" || text.chars().all(|c| c.is_ascii_digit() || c == '.');
-    PINNED.contains(&name.group()) || name.base().rsplit_once('-').is_some_and(|(_, last)| is_pin(last))
+    branches.is_build_tool(name)
+        || PINNED.contains(&name.group())
+        || name.base().rsplit_once('-').is_some_and(|(_, last)| is_pin(last))
 }
 
 /// The numbers that all releases of a branch share: `3.5` for 3.5.9 and 3.5a, `0.4.9` for 0.4.9.11.
@@ -17,11 +21,6 @@ pub fn branch(version: &str) -> &str {
     let end = version.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(version.len());
     let numbers = version[..end].trim_end_matches('.');
     numbers.rsplit_once('.').map(|(head, _)| head).filter(|head| head.contains('.')).unwrap_or(numbers)
-}
-
-pub fn is_on_branch(version: &str, branch: &str) -> bool {
-    !branch.is_empty()
-        && version.strip_prefix(branch).is_some_and(|rest| !rest.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Whether `version` is a release candidate or a development snapshot, and `current` is not of the same kind.

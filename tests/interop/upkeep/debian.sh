@@ -1,39 +1,13 @@
 # shellcheck shell=bash disable=SC2154 # sourced by ./run
 # From a security release in Debian to a branch with tested commits. The machine knows only bookworm.
 
-# upload SUITE NAME VERSION CONTENT [CHANGELOG]
-upload() {
-    local archive=$www/debian pool=pool/main/x/$2 file
-    [[ $1 == *-security ]] && archive=$www/debian-security pool=pool/updates/main/x/$2
-    local files=("$2_${3%-*}.orig.tar.gz" "$2_$3.debian.tar.gz") index=$archive/dists/$1/main/source/Sources
-    pack "$archive/$pool/${files[0]}" x/NEWS "$2 ${3%-*} $4"
-    pack "$archive/$pool/${files[1]}" debian/changelog "$2 ($3) $1; urgency=high\n  * ${5-}\n$2 (0.1-1) sid;\n  * CVE-2000-0001"
-    mkdir -p "${index%/*}"
-    {
-        printf '\nPackage: %s\nVersion: %s\nDirectory: %s\nChecksums-Sha256:\n' "$2" "$3" "$pool"
-        for file in "${files[@]}"; do echo " $(sum "$archive/$pool/$file") 1 $file"; done
-    } >>"$index"
-    printf 'Origin: Debian\nCodename: %s\nDate: Sat, 01 Mar 2025 08:08:01 UTC\nSHA256:\n %s %s main/source/Sources\n' \
-        "$1" "$(sum "$index")" "$(wc -c <"$index")" >"$archive/dists/$1/Release"
-    # apt compares times in whole seconds.
-    touch -d "+$((++uploads)) seconds" "$index" "$archive/dists/$1/Release"
-}
-
-# from_pool NAME ENDING DESTINATION
-from_pool() { add "debian/pool/main/x/$1/$1_1.2.3$2" "\${DEBIAN_MIRROR}/pool/main/x/$1/$1_\${VERSION}$2" "$3"; }
-
-uploads=0
 upload bookworm lib 1.2.3-1 works
 upload bookworm bad 1.2.3-1 works
 upload trixie-security lib 1.2.4-1~deb13u1 'works, and fixes CVE-2025-2222' CVE-2025-1111
 upload trixie-security bad 1.2.4-1~deb13u1 crashes
 upload unstable lib 2.0.0-1 works
 upload unstable lib 2.1~rc1-1 works
-mkdir -p "$work"/apt/{etc/{apt.conf.d,preferences.d},lists/partial}
-echo "deb-src [trusted=yes] $site/debian bookworm main" >"$work/apt/etc/sources.list"
-export APT_CONFIG=$work/apt/apt.conf
-printf 'Dir::%s "%s";\n' Etc "$work/apt/etc" State::Lists "$work/apt/lists" Cache "$work/apt" State::status /dev/null >"$APT_CONFIG"
-check "apt reads the test's archive" apt-get update
+use_archive "$site/debian"
 
 new_tree debian
 package core/lib 1.2.3 "$(from_pool lib .orig.tar.gz /source)" "$(from_pool lib -1.debian.tar.gz /patches)"

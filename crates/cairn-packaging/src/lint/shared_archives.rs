@@ -4,6 +4,7 @@
 use std::collections::HashMap;
 
 use crate::version::is_pinned;
+use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::tree::{Name, Package, Tree};
 use cairn_core::url::Address;
@@ -32,12 +33,12 @@ impl<'a> SharedArchives<'a> {
     }
 
     /// The downloads of `package` on which another definition disagrees.
-    pub fn lint(&self, package: &Package) -> Vec<Finding> {
+    pub fn lint(&self, package: &Package, branches: &Branches) -> Vec<Finding> {
         let mut findings = Vec::new();
         for (checksum, source) in &package.needs.sources {
             let ours = Use { package: &package.name, url: source.url.to_string(), checksum };
             let mut others = self.0.get(&without_version(&ours.url)).into_iter().flatten();
-            if let Some(message) = others.find_map(|theirs| disagreement(&ours, theirs)) {
+            if let Some(message) = others.find_map(|theirs| disagreement(&ours, theirs, branches)) {
                 let hint = "the same version and checksum in both definitions".to_owned();
                 let finding = definition::Finding {
                     span: source.span,
@@ -53,13 +54,13 @@ impl<'a> SharedArchives<'a> {
     }
 }
 
-fn disagreement(ours: &Use<'_>, theirs: &Use<'_>) -> Option<String> {
+fn disagreement(ours: &Use<'_>, theirs: &Use<'_>, branches: &Branches) -> Option<String> {
     let (other, file) = (theirs.package, theirs.url.rsplit('/').next()?);
     if ours.url == theirs.url {
         return (ours.checksum != theirs.checksum)
             .then(|| format!("{other} has another checksum for {file}"));
     }
-    let may_differ = ours.package == other || is_pinned(ours.package) || is_pinned(other);
+    let may_differ = ours.package == other || is_pinned(ours.package, branches) || is_pinned(other, branches);
     (!may_differ).then(|| format!("{other} uses another version of this archive, {file}"))
 }
 

@@ -54,11 +54,8 @@ impl<'a> Checker<'a> {
     pub fn rebuild(&self, source: &Digest) -> Result<String> {
         let packages = self.packager.tree.packages.values();
         let users = Vec::from_iter(packages.filter(|package| package.needs.sources.contains_key(source)));
-        for (seconds, name) in
-            read(self.packager.root, "times.tsv")?.lines().filter_map(|line| line.split_once('\t'))
-        {
-            let is_slow = seconds.parse().is_ok_and(|seconds: u32| seconds >= MAX_REBUILD_SECONDS);
-            if is_slow && users.iter().any(|user| user.name.as_str() == name) {
+        for (name, seconds) in self.packager.times()? {
+            if seconds >= MAX_REBUILD_SECONDS && users.iter().any(|user| user.name == name) {
                 return Err(Failure::failed(format!("not rebuilt: {name} takes five minutes or more")));
             }
         }

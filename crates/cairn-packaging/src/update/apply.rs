@@ -1,14 +1,17 @@
 //! Going through proposals. One that fails leaves its package as it was, and does not stop the others.
 
-use super::commit::{self, Builder};
-use super::plan::{Plan, plan};
+use super::batch::{self, Batch, Job};
+use super::commit::{self, Builder, Draft, Rejection};
+use super::plan::{Plan, followers, plan};
 use super::{Proposal, records};
 use crate::Packager;
 use cairn_build::Engine;
+use cairn_core::branches::Branches;
 use cairn_core::failure::{Result, doing};
-use cairn_core::parallel;
-use cairn_core::tree::Tree;
+use cairn_core::{graph, parallel};
 use cairn_fetch::fetch::MAX_DOWNLOADS;
+use std::collections::BTreeSet;
+use std::path::Path;
 
 pub enum Mode<'a> {
     Show,
@@ -16,60 +19,106 @@ pub enum Mode<'a> {
     Commit(Box<Builder<'a>>),
 }
 
-/// Calls `outcome` for each proposal that was carried out or has failed. `engine` checks generated files.
-pub fn all(
-    packager: &Packager<'_>,
-    proposals: &[Proposal],
-    mode: &Mode<'_>,
-    engine: &dyn Fn() -> Result<Engine>,
-    mut outcome: impl FnMut(&Proposal, Result<Plan>),
-) -> Result<()> {
-    let mut proposals: Vec<&Proposal> = proposals.iter().collect();
-    // The new version is tried first, and the fix remains if that fails. A CI job has limited time, so updates
-    // that rebuild little come before the others.
-    match mode {
-        Mode::Show => {}
-        Mode::Write => proposals.sort_by_key(|one| (&one.package, one.is_fix)),
-        Mode::Commit(_) => proposals.sort_by_cached_key(|one| {
-            let users =
-                commit::affected(packager.tree, [one.package.clone()].into()).map_or(0, |all| all.len());
-            (users, &one.package, one.is_fix)
-        }),
-    }
-    let mut changed = None;
-    for proposal in proposals {
-        let packager = Packager { tree: changed.as_ref().unwrap_or(packager.tree), ..*packager };
-        let Some(result) = one(&packager, proposal, mode, engine).transpose() else { continue };
-        if result.is_ok() && !matches!(mode, Mode::Show) {
-            changed =
-                Some(Tree::load(&packager.root.join("packages")).map_err(doing("read the changed tree"))?);
-        }
-        outcome(proposal, result);
-    }
-    Ok(())
+/// Is called for each proposal that was carried out or has failed.
+type Outcome<'a> = &'a mut dyn FnMut(&Proposal, Result<Plan>);
+
+pub struct Updater<'a> {
+    pub packager: Packager<'a>,
+    pub branches: &'a Branches,
+    pub mode: &'a Mode<'a>,
+    /// Opens the engine that checks generated files.
+    pub engine: &'a dyn Fn() -> Result<Engine>,
 }
 
-fn one(
-    packager: &Packager<'_>,
-    proposal: &Proposal,
-    mode: &Mode<'_>,
-    engine: &dyn Fn() -> Result<Engine>,
-) -> Result<Option<Plan>> {
-    let mut plan = plan(packager, proposal, matches!(mode, Mode::Show))?;
-    let Some(edit) = plan.edits.first() else { return Ok(None) };
-    if matches!(mode, Mode::Show) {
-        return Ok(Some(plan));
+impl Updater<'_> {
+    pub fn apply(&self, proposals: &[Proposal], outcome: Outcome<'_>) -> Result<()> {
+        let mut proposals = Vec::from_iter(proposals);
+        match self.mode {
+            Mode::Show => {
+                for proposal in proposals {
+                    outcome(proposal, plan(&self.packager, self.branches, proposal, true));
+                }
+            }
+            Mode::Write => {
+                // The new version is tried first, and the fix remains if that fails.
+                proposals.sort_by_key(|one| (one.patches.is_some(), &one.package, one.is_fix));
+                for proposal in proposals {
+                    if let Some(result) = self.write(self.packager.root, proposal).transpose() {
+                        outcome(proposal, result);
+                    }
+                }
+            }
+            Mode::Commit(builder) => {
+                for batch in batch::group(&self.jobs(&proposals)?, &self.packager.times()?) {
+                    self.commit(builder, batch, outcome)?;
+                }
+            }
+        }
+        Ok(())
     }
-    packager.report.note(&format!("Updating {} to {}", edit.package, edit.to));
-    // An index also lists files that the mirrors no longer have.
-    let downloads = parallel::map(&plan.replacements, MAX_DOWNLOADS, |one| {
-        packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
-    });
-    downloads.into_iter().collect::<Result<()>>()?;
-    records::extend(packager, engine, &mut plan, matches!(mode, Mode::Commit(_)) && !proposal.is_fix);
-    match mode {
-        Mode::Commit(builder) => builder.commit(packager, proposal, &plan)?,
-        _ => packager.write(&plan.files)?,
+
+    fn jobs<'a>(&self, proposals: &[&'a Proposal]) -> Result<Vec<Job<'a>>> {
+        let tree = self.packager.tree;
+        let order = graph::order(tree, &graph::sound(tree)).map_err(doing("order the packages"))?;
+        let job = |proposal: &'a Proposal| {
+            let mut changed = BTreeSet::from([proposal.package.clone()]);
+            changed.extend(
+                followers(&self.packager, self.branches, proposal).iter().map(|one| one.name.clone()),
+            );
+            Job { proposal, rebuilt: graph::affected(&order, changed.clone()), changed }
+        };
+        Ok(proposals.iter().copied().map(job).collect())
     }
-    Ok(Some(plan))
+
+    /// Makes one commit of a batch. If a package then fails, it tries smaller batches.
+    fn commit(&self, builder: &Builder<'_>, batch: Batch<'_>, outcome: Outcome<'_>) -> Result<()> {
+        let draft = Draft::of(&self.packager)?;
+        let (mut written, mut updates) = (Batch::new(), Vec::new());
+        for job in batch {
+            match self.write(draft.root(), job.proposal) {
+                Ok(Some(plan)) => {
+                    written.push(job);
+                    updates.push((job.proposal, plan));
+                }
+                Ok(None) => {}
+                Err(failure) => outcome(job.proposal, Err(failure)),
+            }
+        }
+        if updates.is_empty() {
+            return Ok(());
+        }
+        match builder.commit(&self.packager, draft, &updates) {
+            Ok(()) => updates.into_iter().for_each(|(proposal, plan)| outcome(proposal, Ok(plan))),
+            Err(Rejection { broken: Some(name), .. }) if written.len() > 1 => {
+                self.packager
+                    .report
+                    .note(&format!("{name} failed, so these fixes are tried in smaller groups"));
+                for part in batch::split(written, &name) {
+                    self.commit(builder, part, outcome)?;
+                }
+            }
+            Err(Rejection { failure, .. }) => {
+                written.iter().for_each(|job| outcome(job.proposal, Err(failure.clone())));
+            }
+        }
+        Ok(())
+    }
+
+    /// Downloads an update, and changes the tree at `root`. `None` if an earlier update has made it unnecessary.
+    fn write(&self, root: &Path, proposal: &Proposal) -> Result<Option<Plan>> {
+        let tree = commit::load_tree(root)?;
+        let packager = &Packager { root, tree: &tree, ..self.packager };
+        let mut plan = plan(packager, self.branches, proposal, false)?;
+        let Some(edit) = plan.edits.first() else { return Ok(None) };
+        packager.report.note(&format!("Updating {} to {}", edit.package, edit.to));
+        // An index also lists files that the mirrors no longer have.
+        let downloads = parallel::map(&plan.replacements, MAX_DOWNLOADS, |one| {
+            packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
+        });
+        downloads.into_iter().collect::<Result<()>>()?;
+        let may_build = matches!(self.mode, Mode::Commit(_)) && !proposal.is_fix;
+        records::extend(packager, self.engine, &mut plan, may_build);
+        packager.write(&plan.files)?;
+        Ok(Some(plan))
+    }
 }

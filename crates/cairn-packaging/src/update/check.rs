@@ -1,16 +1,18 @@
 //! Looking for newer releases. Every package is either checked, or named with the reason.
 
+use super::support::Support;
 use super::upstream::{self, Origin, Upstream};
-use super::{Newer, Proposal, Release, debian, edit, registry};
+use super::{Newer, Proposal, Release, debian, edit, patches, registry};
 use crate::Packager;
-use crate::version::is_pinned;
-use crate::version::translate;
+use crate::version::{is_pinned, translate};
+use cairn_core::branches::Branches;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::plan::Registry;
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Package};
 use cairn_fetch::fetch::debian::VARIABLE;
+use cairn_fetch::fetch::{Fetcher, Mirrors};
 use cairn_fetch::index::{Listed, Query, SourceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +23,10 @@ const SHOWN: usize = 4;
 const NO_ANSWER: &str = "no answer from the registry";
 
 #[derive(Clone, Copy)]
-pub struct Options {
+pub struct Options<'a> {
+    pub branches: &'a Branches,
+    /// In seconds since 1970.
+    pub now: i64,
     pub only_fixes: bool,
     /// The user named the packages, so pinned ones are checked too.
     pub named: bool,
@@ -29,7 +34,7 @@ pub struct Options {
 
 #[derive(Default)]
 pub struct Survey {
-    /// For each package the fix, then the new version.
+    /// For each package the fix, then the new version. Debian's unused patches come last.
     pub proposals: Vec<Proposal>,
     /// What is newer, but for a person to decide.
     pub remarks: Vec<(Name, String)>,
@@ -48,14 +53,18 @@ pub struct Unchecked {
 type Answer = std::result::Result<Newer, Unchecked>;
 
 /// Checks these packages. A name may be that of a definition that cannot be read.
-pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options) -> Survey {
+pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options<'_>) -> Survey {
     let mut survey = Survey { total: names.len(), ..Survey::default() };
+    let keeps_version = |name| is_pinned(name, options.branches);
     let mut packages = Vec::new();
     for name in names {
         let (reason, detail) = match packager.tree.packages.get(name) {
             None => ("unreadable definition", format!("cairn lint {name}")),
             Some(package) if !options.named && is_frozen(package) => {
                 ("pinned", "name it to check it".to_owned())
+            }
+            Some(_) if !options.named && options.branches.is_build_tool(name) => {
+                ("build tool", "name it to check it".to_owned())
             }
             Some(package) => {
                 packages.push((package, upstream::of(package, &packager.fetcher.mirrors)));
@@ -66,26 +75,29 @@ pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options) -> Surv
     }
     let all = || packages.iter().flat_map(|(_, upstreams)| upstreams);
     let index = open_index(packager, all()).map_err(|failure| survey.failure = Some(failure)).ok();
-    let leaders =
-        packages.iter().filter(|(package, _)| !is_pinned(&package.name)).flat_map(|(_, upstreams)| upstreams);
+    let leaders = packages
+        .iter()
+        .filter(|(package, _)| !keeps_version(&package.name))
+        .flat_map(|(_, upstreams)| upstreams);
     let led: BTreeSet<_> = leaders.filter(|one| one.is_main).map(Upstream::key).collect();
+    let mut without_fix = Vec::new();
     for (package, upstreams) in &packages {
         // LLVM inside core/rust moves when core/llvm does.
         let own: Vec<&Upstream> = upstreams
             .iter()
-            .filter(|one| one.is_main || is_pinned(&package.name) || !led.contains(&one.key()))
+            .filter(|one| one.is_main || keeps_version(&package.name) || !led.contains(&one.key()))
             .collect();
-        let answers = look_up(packager, index.as_ref(), package, &own);
-        survey.add(package, own.iter().copied().zip(answers), options);
-        for one in own {
-            if let Some(upload) = index.as_ref().and_then(|index| debian::unused_patches(index, one)) {
-                let remark = format!(
-                    "Debian fixes {} in {upload}; the definition does not use its patches",
-                    one.version
-                );
-                survey.remarks.push((package.name.clone(), remark));
+        let support = Support { schedule: options.branches.schedule(&package.name), now: options.now };
+        let answers = look_up(packager, index.as_ref(), package, &own, support);
+        for (one, answer) in own.iter().zip(&answers) {
+            if answer.as_ref().is_ok_and(|newer| newer.fix.is_none()) {
+                without_fix.push((*package, *one));
             }
         }
+        survey.add(package, own.iter().copied().zip(answers), options);
+    }
+    if let Some(index) = &index {
+        survey.add_patches(packager, index, &without_fix);
     }
     survey.outdated = index.map(|index| index.outdated).unwrap_or_default();
     survey
@@ -110,6 +122,7 @@ fn look_up(
     index: Option<&SourceIndex>,
     package: &Package,
     upstreams: &[&Upstream],
+    support: Support<'_>,
 ) -> Vec<Answer> {
     let no_answer = |failure: Failure| Unchecked { reason: NO_ANSWER, detail: failure.line() };
     if upstreams.len() > SHOWN && upstreams.iter().any(|one| matches!(one.origin, Origin::Registry(_))) {
@@ -125,12 +138,15 @@ fn look_up(
         };
     }
     parallel::map(upstreams, LOOKUPS, |one| {
+        let support = if one.is_main { support } else { Support::default() };
         let answer = match one.origin {
             Origin::Unknown => Err("in no known index"),
             Origin::Registry(Registry::Tree) => Err("built from this repository"),
-            Origin::Registry(registry) => return registry::newer(packager, registry, one).map_err(no_answer),
+            Origin::Registry(registry) => {
+                return registry::newer(packager, registry, one, support).map_err(no_answer);
+            }
             Origin::Debian | Origin::DebianBinary => {
-                index.ok_or("no index of Debian").and_then(|index| debian::newer(index, one))
+                index.ok_or("no index of Debian").and_then(|index| debian::newer(index, one, support))
             }
         };
         answer.map_err(|reason| Unchecked {
@@ -147,21 +163,26 @@ impl Survey {
         &mut self,
         package: &Package,
         answers: impl Iterator<Item = (&'a Upstream, Answer)>,
-        options: Options,
+        options: Options<'_>,
     ) {
         let name = &package.name;
         let (mut fixes, mut version, mut held) = (Vec::new(), None, Vec::new());
         let mut unchecked = Vec::new();
         for (one, answer) in answers {
-            let Newer { mut fix, mut latest } = answer.unwrap_or_else(|why| {
+            let Newer { mut fix, mut latest, objection } = answer.unwrap_or_else(|why| {
                 unchecked.push(why);
                 Newer::default()
             });
-            latest.take_if(|_| options.only_fixes);
+            if options.only_fixes {
+                latest = None;
+            } else if let Some(objection) = objection {
+                self.remarks.push((name.clone(), objection));
+            }
             let is_debian = matches!(one.origin, Origin::Debian | Origin::DebianBinary);
             fixes.extend(fix.take_if(|_| one.is_main || is_debian).map(|release| (one.clone(), release)));
             // A package such as go-1.24 stays on its branch.
-            let may_leave = !is_pinned(name) || !name.base().ends_with(|c: char| c.is_ascii_digit());
+            let may_leave =
+                !is_pinned(name, options.branches) || !name.base().ends_with(|c: char| c.is_ascii_digit());
             version = version
                 .or(latest.take_if(|_| one.is_main && may_leave).map(|release| (one.clone(), release)));
             held.extend(
@@ -173,10 +194,13 @@ impl Survey {
         let version: Vec<_> =
             version.map(|main| std::iter::once(main).chain(others).collect()).unwrap_or_default();
         for (moves, is_fix) in [(fixes, true), (version, false)] {
-            let is_shared = !is_pinned(name)
-                && self.proposals.iter().any(|other| other.has_moves(&moves) && !is_pinned(&other.package));
+            let is_shared = !is_pinned(name, options.branches)
+                && self
+                    .proposals
+                    .iter()
+                    .any(|other| other.has_moves(&moves) && !is_pinned(&other.package, options.branches));
             if !moves.is_empty() && !is_shared {
-                self.proposals.push(Proposal { package: name.clone(), is_fix, moves });
+                self.proposals.push(Proposal { package: name.clone(), is_fix, moves, patches: None });
             }
         }
         let shown = if options.named { usize::MAX } else { SHOWN };
@@ -188,6 +212,35 @@ impl Survey {
             let by = if upstream::is_list(package) { "its program" } else { "the definition" };
             self.remarks
                 .push((name.clone(), format!("newer than what {by} pins: {}", abridged(held, shown))));
+        }
+    }
+
+    /// Looks for Debian's patches to sources that have no other fix.
+    fn add_patches(
+        &mut self,
+        packager: &Packager<'_>,
+        index: &SourceIndex,
+        sources: &[(&Package, &Upstream)],
+    ) {
+        // These files are current, and too many to ask of the snapshot archive.
+        let Fetcher { directories, debian_mirror, .. } = packager.fetcher;
+        let fetcher = Fetcher::new(directories.clone(), Mirrors::default(), debian_mirror.clone());
+        let packager = Packager { fetcher: &fetcher, ..*packager };
+        let found = parallel::map(sources, LOOKUPS, |(package, one)| {
+            patches::find(&packager, index, one, &package.recipe.text)
+        });
+        for (&(package, one), patches) in sources.iter().zip(found) {
+            let package = package.name.clone();
+            if let Some(patches) = patches {
+                let moves = vec![(one.clone(), Release::listed(&patches.upload))];
+                self.proposals.push(Proposal { package, is_fix: true, moves, patches: Some(patches) });
+            } else if let Some(upload) = debian::unused_patches(index, one) {
+                let remark = format!(
+                    "Debian fixes {} in {upload}; the definition does not use its patches",
+                    one.version
+                );
+                self.remarks.push((package, remark));
+            }
         }
     }
 
@@ -267,7 +320,11 @@ pub fn named(
         }
         None => Release::plain(version),
     };
-    let proposal =
-        Proposal { package: package.name.clone(), is_fix: false, moves: vec![(one.clone(), release)] };
+    let proposal = Proposal {
+        package: package.name.clone(),
+        is_fix: false,
+        moves: vec![(one.clone(), release)],
+        patches: None,
+    };
     Ok(Survey { proposals: vec![proposal], total: 1, ..Survey::default() })
 }

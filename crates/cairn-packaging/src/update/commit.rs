@@ -1,4 +1,4 @@
-//! Building and testing an update, and committing it.
+//! Building and testing updates, and committing them.
 //!
 //! The build runs on a copy of the tree, so neither a failure nor an interruption leaves a change behind.
 
@@ -10,7 +10,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digests::{Digests, Entry, version_field};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
-use cairn_core::store::Store;
+use cairn_core::store::{Store, TempDir};
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Tree};
 use cairn_fetch::git::Git;
@@ -20,6 +20,9 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
+
+/// The parts of a tree that an update changes.
+const PARTS: [&str; 4] = ["packages", "digests", "mirrors.tsv", "provenance"];
 
 /// What a build needs besides the tree.
 pub struct Builder<'a> {
@@ -33,7 +36,7 @@ pub struct Builder<'a> {
 /// Fails if a commit would not be possible after hours of building, or would not hold what was built.
 pub fn require_clean(root: &Path) -> Result<()> {
     let changed = Git::Clone(root)
-        .text(&["status", "--porcelain", "--", "packages", "digests", "mirrors.tsv", "provenance"])
+        .text(&[&["status", "--porcelain", "--"][..], &PARTS].concat())
         .map_err(|error| Failure::from(error).suggest("update --write    # without git"))?;
     if !changed.is_empty() {
         return Err(Failure::failed("the tree has uncommitted changes")
@@ -44,43 +47,79 @@ pub fn require_clean(root: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The changed packages, and all that are built from them.
-pub(super) fn affected(tree: &Tree, changed: BTreeSet<Name>) -> Result<BTreeSet<Name>> {
-    let order = graph::order(tree, &graph::sound(tree)).map_err(doing("order the packages"))?;
-    Ok(graph::affected(&order, changed))
+pub(super) fn load_tree(root: &Path) -> Result<Tree> {
+    Tree::load(&root.join("packages")).map_err(doing("read the changed tree"))
 }
 
-impl Builder<'_> {
-    pub(super) fn commit(&self, packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Result<()> {
-        let (root, copy) = (packager.root, packager.scratch()?);
-        let head = Git::Clone(root).text(&["rev-parse", "HEAD"])?;
-        let parts = ["packages", "digests"].map(|name| root.join(name));
-        program::run(
-            Command::new("cp").arg("-RHp").args(parts.iter().filter(|part| part.exists())).arg(copy.path()),
-        )?;
-        Packager { root: copy.path(), ..*packager }.write(&plan.files)?;
-        let (rebuilt, tests) = self.build(copy.path(), plan)?;
-        let mut files = plan.files.clone();
-        for path in rebuilt.iter().map(|name| format!("digests/{}.txt", name.group())) {
-            let text = fs::read_to_string(copy.path().join(&path)).map_err(doing(format!("read {path}")))?;
-            files.insert(path, text);
-        }
-        let checks =
-            format!("Rebuilt {}; {} passed.\n", count(rebuilt.len(), "package"), count(tests, "test"));
-        let message = message(packager, proposal, plan) + &checks;
-        require_clean(root)?;
-        if Git::Clone(root).text(&["rev-parse", "HEAD"])? != head {
-            return Err(Failure::failed("another commit was made during the build"));
-        }
-        commit_files(packager, &files, &message)
+/// A copy of the tree at one commit.
+pub(super) struct Draft {
+    copy: TempDir,
+    head: String,
+}
+
+impl Draft {
+    pub fn of(packager: &Packager<'_>) -> Result<Draft> {
+        let (copy, head) = (packager.scratch()?, Git::Clone(packager.root).text(&["rev-parse", "HEAD"])?);
+        let parts = PARTS.iter().map(|name| packager.root.join(name)).filter(|part| part.exists());
+        program::run(Command::new("cp").arg("-RHp").args(parts).arg(copy.path()))?;
+        Ok(Draft { copy, head })
     }
 
-    /// Builds and tests all that the plan affects, and records the digests. Returns the packages and the number of tests.
-    fn build(&self, root: &Path, plan: &Plan) -> Result<(BTreeSet<Name>, usize)> {
-        let tree = Tree::load(&root.join("packages")).map_err(doing("read the changed tree"))?;
+    pub fn root(&self) -> &Path {
+        self.copy.path()
+    }
+}
+
+/// Why a draft was not committed.
+pub(super) struct Rejection {
+    pub failure: Failure,
+    /// The package whose build, test or digest was at fault.
+    pub broken: Option<Name>,
+}
+
+impl From<Failure> for Rejection {
+    fn from(failure: Failure) -> Rejection {
+        Rejection { failure, broken: None }
+    }
+}
+
+type Attempt<T> = std::result::Result<T, Rejection>;
+
+impl Builder<'_> {
+    /// `updates` have been written to the draft, in this order.
+    pub(super) fn commit(
+        &self,
+        packager: &Packager<'_>,
+        draft: Draft,
+        updates: &[(&Proposal, Plan)],
+    ) -> Attempt<()> {
+        let (mut files, mut edited) = (BTreeMap::new(), BTreeSet::new());
+        for (_, plan) in updates {
+            files.extend(plan.files.clone());
+            edited.extend(plan.edits.iter().map(|edit| edit.package.clone()));
+        }
+        let (rebuilt, tests) = self.build(draft.root(), edited)?;
+        for path in rebuilt.iter().map(|name| format!("digests/{}.txt", name.group())) {
+            let text = fs::read_to_string(draft.root().join(&path)).map_err(doing(format!("read {path}")))?;
+            files.insert(path, text);
+        }
+        let mut message = subject(updates);
+        message.extend(updates.iter().map(|(proposal, plan)| describe(packager, proposal, plan)));
+        message +=
+            &format!("Rebuilt {}; {} passed.\n", count(rebuilt.len(), "package"), count(tests, "test"));
+        require_clean(packager.root)?;
+        if Git::Clone(packager.root).text(&["rev-parse", "HEAD"]).map_err(Failure::from)? != draft.head {
+            return Err(Failure::failed("another commit was made during the build").into());
+        }
+        Ok(commit_files(packager, &files, &message)?)
+    }
+
+    /// Builds and tests all that is affected, and records the digests. Returns the packages and the number of tests.
+    fn build(&self, root: &Path, edited: BTreeSet<Name>) -> Attempt<(BTreeSet<Name>, usize)> {
+        let tree = load_tree(root)?;
         let mut digests = Digests::load(&root.join("digests")).map_err(doing("read the digests"))?;
-        let edited: BTreeSet<Name> = plan.edits.iter().map(|edit| edit.package.clone()).collect();
-        let mut rebuilt = affected(&tree, edited.clone())?;
+        let order = graph::order(&tree, &graph::sound(&tree)).map_err(doing("order the packages"))?;
+        let mut rebuilt = graph::affected(&order, edited.clone());
         rebuilt.retain(|name| edited.contains(name) || digests.get(name).is_some());
         let tested: BTreeSet<Name> =
             rebuilt.iter().filter(|name| tree.tests.contains_key(name)).cloned().collect();
@@ -97,8 +136,9 @@ impl Builder<'_> {
             let targets: Vec<Name> =
                 names.iter().cloned().chain(names.intersection(&tested).map(Name::test)).collect();
             let attempt = engine.attempt(&targets).map_err(|error| Failure::from(&error))?;
-            if let Some((_, error)) = attempt.failed.first() {
-                return Err(error.into());
+            if let Some((name, error)) = attempt.failed.first() {
+                let package = tested.iter().find(|package| package.test() == *name).unwrap_or(name);
+                return Err(Rejection { failure: error.into(), broken: Some(package.clone()) });
             }
             for record in attempt.built.iter().map(|built| &built.record) {
                 if rebuilt.contains(&record.name) {
@@ -107,10 +147,11 @@ impl Builder<'_> {
                         Entry { image: record.image, version: version_field(Some(&record.version)) },
                     );
                 } else if digests.get(&record.name).is_some_and(|entry| entry.image != record.image) {
-                    return Err(Failure::failed(format!(
-                        "{}, which it needs, differs from its recorded digest",
-                        record.name
-                    )));
+                    let what = format!("{}, which it needs, differs from its recorded digest", record.name);
+                    return Err(Rejection {
+                        failure: Failure::failed(what),
+                        broken: Some(record.name.clone()),
+                    });
                 }
             }
         }
@@ -122,13 +163,20 @@ impl Builder<'_> {
     }
 }
 
-fn message(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> String {
-    let (first, cves) = (&plan.edits[0], cves::of(packager, proposal, plan));
-    let what = match first.to.split(',').count() {
-        1 => format!("to {}", first.to),
-        sources => count(sources, "source"),
+fn subject(updates: &[(&Proposal, Plan)]) -> String {
+    let [(_, plan)] = updates else {
+        return format!("packages: apply {} fixes that share a rebuild\n", updates.len());
     };
-    let mut text = format!("{}: update {what}\n\n", first.package);
+    let first = &plan.edits[0];
+    match first.to.split(',').count() {
+        1 => format!("{}: update to {}\n", first.package, first.to),
+        sources => format!("{}: update {sources} sources\n", first.package),
+    }
+}
+
+/// The paragraphs of a commit message about one update.
+fn describe(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> String {
+    let (mut text, cves) = ("\n".to_owned(), cves::of(packager, proposal, plan));
     for edit in &plan.edits {
         text.extend(
             edit.from

@@ -27,10 +27,11 @@ pub struct Cves {
 
 pub fn of(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
     let mut cves = Cves::default();
+    cves.fixed.extend(proposal.patches.iter().flat_map(|patches| patches.cves.clone()));
     for (upstream, release) in &proposal.moves {
         cves.is_incomplete |= cves.add_debian(packager, upstream, release, &plan.edits[0].text).is_err();
         for old in &upstream.files {
-            let Some(replacement) = plan.replacements.iter().find(|one| one.old == old.checksum) else {
+            let Some(replacement) = plan.replacements.iter().find(|one| one.old == Some(old.checksum)) else {
                 continue;
             };
             let added = || -> Result<_> {

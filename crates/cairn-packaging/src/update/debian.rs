@@ -1,12 +1,18 @@
 //! Choosing among the releases in Debian's indexes.
 
+use super::support::Support;
 use super::upstream::{Origin, Upstream};
 use super::{Newer, Release};
-use crate::version::{branch, has_fixes, is_on_branch, is_prerelease};
+use crate::version::{branch, has_fixes, is_prerelease};
+use cairn_core::branches::is_on_branch;
 use cairn_fetch::index::{Listed, SourceIndex, compare, family, stable_release};
 
 /// The error says why it could not be checked.
-pub(super) fn newer(index: &SourceIndex, upstream: &Upstream) -> Result<Newer, &'static str> {
+pub(super) fn newer(
+    index: &SourceIndex,
+    upstream: &Upstream,
+    support: Support<'_>,
+) -> Result<Newer, &'static str> {
     let mut known = uploads(index, upstream);
     known.retain(|package| !is_prerelease(package.release(), &upstream.version));
     let newest = known.first().ok_or("not in Debian's indexes")?;
@@ -14,22 +20,27 @@ pub(super) fn newer(index: &SourceIndex, upstream: &Upstream) -> Result<Newer, &
         return Err("newer than Debian's indexes");
     }
     let is_newer = |package: &&&Listed| compare(package.release(), &upstream.version).is_gt();
+    let objection_to = |package: &Listed| support.objection(&upstream.version, package.release());
+    let objection = Some(newest).filter(is_newer).and_then(|newest| objection_to(newest));
+    known.retain(|package| objection_to(package).is_none());
     // postgresql-15 says what its branch is.
     let named =
         named_branch(&upstream.name, &upstream.version).filter(|_| family(&upstream.name).ends_with('-'));
-    let branch = named.unwrap_or(branch(&upstream.version));
+    let branch = support.branch(&upstream.version, named.unwrap_or(branch(&upstream.version)));
     let on_branch: Vec<&Listed> =
-        known.iter().copied().filter(|package| is_on_branch(package.release(), branch)).collect();
-    let successor =
-        known.iter().filter(is_newer).find(|package| replaces_branch(package, upstream, &on_branch));
+        known.iter().copied().filter(|package| is_on_branch(package.release(), &branch)).collect();
+    let mut others = known.iter().filter(is_newer).filter(|package| !on_branch.contains(package));
+    let successor = others.find(|package| replaces_branch(package, upstream, &on_branch));
     let fix = successor.or(on_branch.iter().find(is_newer)).map(|package| best_upload(&known, package));
     let fix = fix.or_else(|| newer_revision(&known, upstream));
-    let latest = Some(newest)
+    let latest = known
+        .first()
         .filter(is_newer)
-        .filter(|newest| fix.is_none_or(|fix| fix.release() != newest.release()));
+        .filter(|newest| fix.is_none_or(|fix| compare(newest.release(), fix.release()).is_gt()));
     Ok(Newer {
         fix: fix.map(Release::listed),
         latest: latest.map(|package| Release::listed(best_upload(&known, package))),
+        objection,
     })
 }
 
@@ -85,9 +96,13 @@ pub(super) fn best_upload<'a>(known: &[&'a Listed], newest: &'a Listed) -> &'a L
 /// higher number does not mean that they have the same fixes.
 fn newer_revision<'a>(known: &[&'a Listed], upstream: &Upstream) -> Option<&'a Listed> {
     let current = upstream.revision.as_deref()?;
+    // The backport 1.2-1~bpo13+1 sorts before 1.2-1, but was made from it.
+    let base = current.split_once("~bpo").map_or(current, |(base, _)| base);
     let newer = || {
         known.iter().copied().filter(|package| {
-            package.release() == upstream.version && compare(package.revision(), current).is_gt()
+            package.release() == upstream.version
+                && compare(package.revision(), current).is_gt()
+                && package.revision() != base
         })
     };
     if let Some(release) = stable_release(current) {
@@ -110,9 +125,14 @@ pub(super) fn unused_patches<'a>(index: &'a SourceIndex, upstream: &Upstream) ->
 #[cfg(test)]
 mod tests {
     use super::*;
+    use cairn_core::branches::Branches;
 
     /// The fix and the latest release among `NAME_VERSION` uploads, the newest first.
     fn choose(current: &str, uploads: &str) -> [String; 2] {
+        choose_with(Support::default(), current, uploads)
+    }
+
+    fn choose_with(support: Support<'_>, current: &str, uploads: &str) -> [String; 2] {
         let listed = |upload: &str| {
             let (name, version) = upload.split_once('_').expect("NAME_VERSION");
             Listed { name: name.into(), version: version.into(), ..Listed::default() }
@@ -128,7 +148,7 @@ mod tests {
             is_main: true,
             files: Vec::new(),
         };
-        let Newer { fix, latest } = newer(&index, &upstream).expect("listed");
+        let Newer { fix, latest, .. } = newer(&index, &upstream, support).expect("listed");
         [fix, latest].map(|release| release.and_then(|release| release.debian).unwrap_or_default().version)
     }
 
@@ -137,6 +157,29 @@ mod tests {
         assert_eq!(choose("x_3.5.9-1", "x_3.6.5-1 x_3.5.10-1~deb13u1"), ["3.5.10-1~deb13u1", "3.6.5-1"]);
         assert_eq!(choose("x-15_15.18-1", "x-18_18.4-1 x-15_15.20-1"), ["15.20-1", "18.4-1"]);
         assert_eq!(choose("x2_10.48-1", "x3_2:8.39-1 x2_10.48-1"), ["", ""]);
+    }
+
+    #[test]
+    fn the_table_decides_what_is_a_fix_and_which_branch_follows() {
+        for (branches, uploads, expected) in [
+            ("3", "x_4.0-1 x_3.7-1 x_3.6-1~deb13u1", ["3.7-1", "4.0-1"]),
+            ("*", "x_4.0-1 x_3.6-1", ["4.0-1", ""]),
+            ("3.5=2030-01-01 3.6=2031-01-01 4.0=2029-01-01", "x_4.0-1 x_3.6-1", ["", "3.6-1"]),
+            ("3.5=2030-01-01 3.6=2026-01-01", "x_3.6-1~deb13u1", ["", ""]),
+        ] {
+            let table = Branches::parse(&format!("core/x\tall\t{branches}")).expect("a table");
+            let support = Support { schedule: table.schedule(&"core/x".parse().expect("a name")), now: 0 };
+            assert_eq!(choose_with(support, "x_3.5.9-1", uploads), expected, "{branches}");
+        }
+    }
+
+    #[test]
+    fn a_backport_is_not_replaced_by_the_upload_that_it_was_made_from() {
+        let fix = |uploads| choose("x_1.2-1~bpo13+1", uploads)[0].clone();
+        assert_eq!(
+            ["x_1.2-1", "x_1.2-1 x_1.2-1~bpo13+2", "x_1.2-2"].map(fix),
+            ["", "1.2-1~bpo13+2", "1.2-2"]
+        );
     }
 
     #[test]

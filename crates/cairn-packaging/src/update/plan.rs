@@ -1,7 +1,11 @@
 //! The files that a proposal changes: the definition, those that share its archive, their pallets, lists and tests,
 //! and `mirrors.tsv`.
 
+mod spelling;
+
+use self::spelling::{branch_names, build_number, rename, values, with_compression};
 use super::edit::{self, Pair, Swap};
+use super::patches::Patches;
 use super::upstream::{self, Download, Upstream, split_name};
 use super::{Proposal, Release};
 use crate::Packager;
@@ -9,8 +13,8 @@ use crate::archive::{self, Limits};
 use crate::guess::is_version;
 use crate::mirror_table::{self, Table};
 use crate::new::locked;
-use crate::version::is_pinned;
-use crate::version::{branch, translate};
+use crate::version::{is_pinned, translate};
+use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
@@ -41,7 +45,8 @@ pub struct Edit {
 }
 
 pub(crate) struct Replacement {
-    pub old: Digest,
+    /// `None` if the file is an addition.
+    pub old: Option<Digest>,
     pub new: Download,
     /// Its lines for `mirrors.tsv`.
     pub places: Vec<String>,
@@ -52,23 +57,44 @@ pub(crate) struct Replacement {
 /// # Errors
 ///
 /// Why a person has to make this change.
-pub fn plan(packager: &Packager<'_>, proposal: &Proposal, preview: bool) -> Result<Plan> {
+pub fn plan(
+    packager: &Packager<'_>,
+    branches: &Branches,
+    proposal: &Proposal,
+    preview: bool,
+) -> Result<Plan> {
     let mut planner = Planner { packager, proposal, preview, plan: Plan::default() };
     let leader = &packager.tree.packages[&proposal.package];
+    if let Some(patches) = &proposal.patches {
+        planner.patches(leader, patches)?;
+        return Ok(planner.plan);
+    }
     planner.package(leader)?;
     if planner.plan.edits.is_empty() {
         return Ok(Plan::default());
     }
-    let others = packager
-        .tree
-        .packages
-        .values()
-        .filter(|other| other.name != leader.name && !upstream::is_list(other));
-    for other in others.filter(|other| !is_pinned(&leader.name) && !is_pinned(&other.name)) {
+    for other in followers(packager, branches, proposal) {
         planner.package(other)?;
     }
     planner.mirrors()?;
     Ok(planner.plan)
+}
+
+/// The other packages that have a source of the proposal, and move with it.
+pub(super) fn followers<'a>(
+    packager: &Packager<'a>,
+    branches: &Branches,
+    proposal: &Proposal,
+) -> Vec<&'a Package> {
+    if is_pinned(&proposal.package, branches) {
+        return Vec::new();
+    }
+    let is_moved = |one: &Upstream| proposal.moves.iter().any(|(moved, _)| moved.key() == one.key());
+    let others = packager.tree.packages.values().filter(|other| other.name != proposal.package);
+    others
+        .filter(|other| !upstream::is_list(other) && !is_pinned(&other.name, branches))
+        .filter(|other| upstream::of(other, &packager.fetcher.mirrors).iter().any(is_moved))
+        .collect()
 }
 
 struct Planner<'a> {
@@ -152,6 +178,31 @@ impl Planner<'_> {
         Ok(())
     }
 
+    /// Adds Debian's patches. A preview lists them even if a person has to make the change.
+    fn patches(&mut self, package: &Package, patches: &Patches) -> Result<()> {
+        let (upstream, old_text) = (&self.proposal.moves[0].0, &package.recipe.text);
+        let source = &upstream.files[0].checksum;
+        if !package.needs.sources.contains_key(source)
+            || package.needs.sources.contains_key(&patches.checksum)
+        {
+            // An earlier update has replaced or patched this release.
+            return Ok(());
+        }
+        let text = match patches.add_to(old_text, source) {
+            Err(_) if self.preview => old_text.to_string(),
+            text => text?,
+        };
+        self.record(package, &(upstream.version.clone(), patches.upload.revision().to_owned()), text);
+        self.plan.remarks.push(patches.remark());
+        let pool = &patches.pool;
+        self.plan.replacements.push(Replacement {
+            old: None,
+            new: Download { checksum: patches.checksum, url: spelled(pool), pool: Some(pool.clone()) },
+            places: vec![self.packager.snapshot(patches.upload.date, pool)],
+        });
+        self.mirrors()
+    }
+
     /// The file of `release` that takes the place of `old`; `None` if `old` stays.
     fn swap(&mut self, old: &Download, release: &Release, values: &[Pair]) -> Result<Option<Swap>> {
         let mut url = edit::replace(&old.url, values);
@@ -178,7 +229,7 @@ impl Planner<'_> {
             values: values.to_vec(),
         };
         self.plan.replacements.push(Replacement {
-            old: old.checksum,
+            old: Some(old.checksum),
             new: Download { checksum, url, pool },
             places,
         });
@@ -374,63 +425,16 @@ impl Planner<'_> {
         let mut table = Table::read(self.packager.root)?;
         let edited: BTreeSet<&Name> = self.plan.edits.iter().map(|edit| &edit.package).collect();
         for Replacement { old, new, places } in &self.plan.replacements {
-            let mut users = self
-                .packager
-                .tree
-                .packages
-                .values()
-                .filter(|package| package.needs.sources.contains_key(old));
-            if users.all(|package| edited.contains(&package.name)) {
+            let mut unedited = self.packager.tree.packages.values().filter(|one| !edited.contains(&one.name));
+            if let Some(old) = old
+                && !unedited.any(|package| package.needs.sources.contains_key(old))
+            {
                 table.remove(old);
             }
             table.add(&new.checksum, places);
         }
         self.plan.files.extend(table.text().map(|text| (mirror_table::FILE.to_owned(), text)));
         Ok(())
-    }
-}
-
-/// What changes in URLs: the definition's spelling of the version, the source's, and Debian's revision.
-fn values(upstream: &Upstream, release: &Release, spelled: Pair) -> Vec<Pair> {
-    let mut values = vec![spelled, (upstream.version.clone(), release.version.clone())];
-    if let Some((old, upload)) = upstream.revision.as_ref().zip(release.debian.as_ref()) {
-        values.push((old.clone(), upload.revision().to_owned()));
-    }
-    // Some sites have a directory for each branch.
-    let directory = |version| format!("{}/", branch(version));
-    values.extend(
-        release.debian.is_some().then(|| (directory(&upstream.version), directory(&release.version))),
-    );
-    values
-}
-
-/// What else changes when python3.13 becomes python3.14: that name, and the number in paths such as `pip3.13`.
-fn branch_names(upstream: &Upstream, release: &Release) -> Vec<Pair> {
-    let Some(upload) = release.debian.as_ref().filter(|upload| upload.name != upstream.name) else {
-        return Vec::new();
-    };
-    let number = |name: &str| name[index::family(name).len()..].to_owned();
-    let numbers = Some((number(&upstream.name), number(&upload.name))).filter(|(old, _)| old.contains('.'));
-    numbers.into_iter().chain([(upstream.name.clone(), upload.name.clone())]).collect()
-}
-
-/// OpenJDK's configure script is given the 9 of 25.0.6+9.
-fn build_number(upstream: &Upstream, release: &Release) -> Option<Pair> {
-    let option = |version: &str| Some(format!("--with-version-build={}", version.split_once('+')?.1));
-    option(&upstream.version).zip(option(&release.version))
-}
-
-fn rename(text: &str, renames: &[Pair]) -> String {
-    edit::replace_in(text, renames, |line| {
-        !line.starts_with('#') && !line.contains("licenses=") && !line.contains("--from=")
-    })
-}
-
-/// Follows a change from `.tar.gz` to `.tar.xz`.
-fn with_compression(url: &str, file: &str) -> String {
-    match (url.rsplit_once(".tar."), file.rsplit_once(".tar.")) {
-        (Some((stem, old)), Some((_, new))) if old.len() <= 4 => format!("{stem}.tar.{new}"),
-        _ => url.to_owned(),
     }
 }
 

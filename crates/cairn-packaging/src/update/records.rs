@@ -56,7 +56,7 @@ fn extend_origins(packager: &Packager<'_>, plan: &mut Plan) -> Result<Vec<Subjec
     for subject in &mut subjects {
         if let Some(replacement) = plan.replacements.iter().find(|one| one.new.checksum == subject.checksum) {
             subject.pool.clone_from(&replacement.new.pool);
-            subject.key = known.get(&replacement.old).and_then(|old| old.key()).map(str::to_owned);
+            subject.key = replacement.old.and_then(|old| known.get(&old)?.key()).map(str::to_owned);
         }
     }
     let unrecorded =
@@ -64,7 +64,7 @@ fn extend_origins(packager: &Packager<'_>, plan: &mut Plan) -> Result<Vec<Subjec
     known.extend(lookup::all(packager, &unrecorded, &mut plan.files)?);
     for replacement in &plan.replacements {
         let Some(new) = known.get(&replacement.new.checksum) else { continue };
-        let alarm = known.get(&replacement.old).and_then(|old| new.alarm(old));
+        let alarm = replacement.old.and_then(|old| new.alarm(known.get(&old)?));
         let remark = alarm.unwrap_or_else(|| format!("{}: {new}", new.file));
         if !plan.remarks.contains(&remark) {
             plan.remarks.push(remark);

@@ -1,24 +1,33 @@
 //! Newer releases of crates, and of npm and Python packages.
 
+use super::support::Support;
 use super::upstream::Upstream;
 use super::{Newer, Release};
 use crate::Packager;
 use crate::lock::{self, Hash};
-use crate::version::{branch, is_on_branch, is_prerelease};
+use crate::version::{branch, is_prerelease};
+use cairn_core::branches::is_on_branch;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::Registry;
 use cairn_fetch::fetch::resolve_crates;
 use cairn_fetch::index::compare;
 
-pub(super) fn newer(packager: &Packager<'_>, registry: Registry, upstream: &Upstream) -> Result<Newer> {
+pub(super) fn newer(
+    packager: &Packager<'_>,
+    registry: Registry,
+    upstream: &Upstream,
+    support: Support<'_>,
+) -> Result<Newer> {
     let failed = doing(format!("look up {}", upstream.name));
     let releases = match registry {
         Registry::Crates => {
             let newest = |operator| crates(packager, &[upstream], operator).map(|found| found.concat());
             let mut releases = newest(">=")?;
-            if choose(upstream, releases.clone()).latest.is_some() {
+            let found = choose(upstream, releases.clone(), support);
+            if found.latest.is_some() || found.objection.is_some() {
+                let has_minor = support.branch(&upstream.version, branch(&upstream.version)).contains('.');
                 // This fails if all of the branch is yanked.
-                releases.extend(newest("~").unwrap_or_default());
+                releases.extend(newest(if has_minor { "~" } else { "^" }).unwrap_or_default());
             }
             releases
         }
@@ -53,7 +62,7 @@ pub(super) fn newer(packager: &Packager<'_>, registry: Registry, upstream: &Upst
     if releases.is_empty() {
         return Err(Failure::failed(format!("the registry lists no release of {}", upstream.name)));
     }
-    Ok(choose(upstream, releases))
+    Ok(choose(upstream, releases, support))
 }
 
 /// The newest compatible release of each crate in a list, from one run of cargo.
@@ -61,7 +70,7 @@ pub(super) fn compatible_crates(packager: &Packager<'_>, list: &[&Upstream]) -> 
     let choose = |(upstream, mut releases): (&&Upstream, Vec<Release>)| {
         let major = upstream.version.split('.').next().filter(|major| *major != "0");
         releases.retain(|release| is_on_branch(&release.version, major.unwrap_or(branch(&upstream.version))));
-        choose(upstream, releases)
+        choose(upstream, releases, Support::default())
     };
     Ok(list.iter().zip(crates(packager, list, "^")?).map(choose).collect())
 }
@@ -86,13 +95,21 @@ fn crates(packager: &Packager<'_>, list: &[&Upstream], operator: &str) -> Result
     Ok(list.iter().map(releases).collect())
 }
 
-fn choose(Upstream { version: current, .. }: &Upstream, mut releases: Vec<Release>) -> Newer {
+fn choose(
+    Upstream { version: current, .. }: &Upstream,
+    mut releases: Vec<Release>,
+    support: Support<'_>,
+) -> Newer {
     releases.retain(|release| {
         compare(&release.version, current).is_gt() && !is_prerelease(&release.version, current)
     });
     releases.sort_by(|a, b| compare(&b.version, &a.version));
-    let is_fix = |release: &&Release| is_on_branch(&release.version, branch(current));
+    let objection = releases.first().and_then(|newest| support.objection(current, &newest.version));
+    releases.retain(|release| support.objection(current, &release.version).is_none());
+    let branch = support.branch(current, branch(current));
+    let is_fix = |release: &&Release| is_on_branch(&release.version, &branch);
     Newer {
+        objection,
         fix: releases.iter().find(is_fix).cloned(),
         latest: releases.first().filter(|release| !is_fix(release)).cloned(),
     }

@@ -70,7 +70,7 @@ pub struct New {
 #[command(after_help = "\
 Examples:
   cairn update                                 list fixes and new versions
-  cairn update --fixes --commit                build, test and commit each fix
+  cairn update --fixes --commit                build, test and commit the fixes
   cairn update --write lz4 --to 1.10.0         move to a version that you choose
   cairn update --lock Cargo.lock crates/just   write a list of crates again")]
 pub struct Update {

@@ -2,6 +2,7 @@
 
 use crate::args::{Lint, Names};
 use crate::output::{Meter, Output, count};
+use cairn_core::branches::Branches;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::text::visible;
@@ -27,6 +28,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
     let built = engine.finished_all(&names)?;
     let (mut problems, mut warnings, mut unseen, mut unbuilt) = (0, 0, Vec::new(), Vec::new());
     let archives = SharedArchives::new(tree);
+    let branches = Branches::load(workspace.root()?)?;
     let mirrors = workspace.mirrors()?;
     let recorded = Recorded::read(workspace.root()?)?;
     let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
@@ -50,7 +52,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
         }
         let found = definition
             .into_iter()
-            .chain(archives.lint(package))
+            .chain(archives.lint(package, &branches))
             .chain(second_places(package, &mirrors))
             .chain(recorded.lint(package)?)
             .chain(sources.findings);

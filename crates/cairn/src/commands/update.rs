@@ -3,12 +3,13 @@
 use crate::args::Update;
 use crate::output::{Output, count, print_json};
 use cairn_build::Engine;
+use cairn_core::branches::Branches;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::text::visible_line;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::provenance::record;
-use cairn_packaging::update::apply::{self, Mode};
+use cairn_packaging::update::apply::{Mode, Updater};
 use cairn_packaging::update::check::{self, Options, Survey};
 use cairn_packaging::update::commit::{Builder, require_clean};
 use cairn_packaging::update::edit::{Change, changes};
@@ -17,6 +18,7 @@ use cairn_packaging::update::relock;
 use cairn_packaging::{Packager, mirror_table};
 use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
+use cairn_workspace::trust::now;
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -45,6 +47,15 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
     if args.records.is_some() {
         return complete_records(workspace, &packages, args, output);
     }
+    update(workspace, &names, args, output)
+}
+
+fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) -> Result<()> {
+    let packager = workspace.packager()?;
+    let packages = Vec::from_iter(names.iter().filter_map(|name| packager.tree.packages.get(name)));
+    let branches = &Branches::load(packager.root)?;
+    let options =
+        Options { branches, now: now()?, only_fixes: args.fixes, named: !args.packages.names.is_empty() };
     let watch = |engine: &mut Engine| workspace.watch(engine);
     let mode = if args.commit {
         require_clean(workspace.root()?)?;
@@ -56,11 +67,12 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
         Mode::Show
     };
     let survey = match (&args.to, &packages[..]) {
-        (None, _) => check::survey(&packager, &names, Options { only_fixes: args.fixes, named }),
+        (None, _) => check::survey(&packager, names, options),
         (Some(version), [package]) => check::named(&packager, package, args.source.as_deref(), version)?,
         (Some(_), _) => return Err(Failure::usage("--to is for one package")),
     };
-    let (done, failed) = carry_out(workspace, &survey, &mode, output)?;
+    let engine = &|| workspace.engine(&BuildOptions::ONLINE);
+    let (done, failed) = carry_out(&Updater { packager, branches, mode: &mode, engine }, &survey, output)?;
     let outcome = format!(
         "{}{}",
         count(done, "update"),
@@ -79,15 +91,9 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
 }
 
 /// Prints all results. Returns the numbers of changed definitions and of failures.
-fn carry_out(
-    workspace: &Workspace,
-    survey: &Survey,
-    mode: &Mode<'_>,
-    output: Output,
-) -> Result<(usize, usize)> {
+fn carry_out(updater: &Updater<'_>, survey: &Survey, output: Output) -> Result<(usize, usize)> {
     let (mut shown, mut failed) = (BTreeSet::new(), 0);
-    let engine = || workspace.engine(&BuildOptions::ONLINE);
-    apply::all(&workspace.packager()?, &survey.proposals, mode, &engine, |proposal, result| match result {
+    updater.apply(&survey.proposals, &mut |proposal, result| match result {
         Ok(plan) => {
             for edit in plan.edits.iter().filter(|edit| shown.insert((edit.package.clone(), edit.to.clone())))
             {
@@ -110,7 +116,7 @@ fn carry_out(
     for (name, why) in &survey.unchecked {
         remark("unchecked", name, &format!("not checked: {} ({})", why.reason, why.detail), output);
     }
-    output.note(match mode {
+    output.note(match updater.mode {
         _ if shown.is_empty() => "",
         Mode::Show => {
             "To change the definitions, add --write. To build, test and commit them too, add --commit."
