@@ -45,9 +45,8 @@ pub fn is_unprivileged(pallet: &Name) -> bool {
 /// The account of a server whose official image starts as root but does not serve as root.
 pub fn database_user(pallet: &Name) -> Option<&str> {
     match software(pallet) {
-        "mariadb" => Some("999:999"),
-        "postgresql" => Some("postgres"),
-        name @ ("redis" | "valkey") => Some(name),
+        "mariadb" | "redis" | "valkey" => Some("999:999"),
+        "postgresql" => Some("70:70"),
         _ => None,
     }
 }
@@ -92,10 +91,9 @@ mod tests {
                 text.contains("USER 1000:1000\nWORKDIR /home/user"),
                 "{pallet}"
             );
-            assert!(
-                database_user(&pallet).is_none_or(|user| text.contains(&format!("USER {user}"))),
-                "{pallet}"
-            );
+            if let Some((uid, gid)) = database_user(&pallet).and_then(|user| user.split_once(':')) {
+                assert!(text.contains(&format!("install -d -o {uid} -g {gid} ")), "{pallet}");
+            }
             for package in packages.iter().filter(|package| includes(&pallet, &name(package))) {
                 // pallet/static has the certificates without their script.
                 assert!(copied.contains(package) || pallet.base() == "static", "{pallet} lacks {package}");
