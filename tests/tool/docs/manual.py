@@ -4,7 +4,7 @@ import re
 
 from world import CHECKOUT
 
-PAGES = [*CHECKOUT.glob("*.md"), *CHECKOUT.glob("docs/**/*.md")]
+PAGES = [*CHECKOUT.glob("*.md"), *(page for page in CHECKOUT.glob("docs/**/*.md") if not page.is_symlink())]
 
 
 def section(page: str, heading: str) -> str:
