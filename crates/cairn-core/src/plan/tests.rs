@@ -47,6 +47,7 @@ fn history_is_worded_as_buildkit_words_it() {
         ("EXPOSE 80 53/udp", &["(EXPOSE map[53/udp:{} 80/tcp:{}])"]),
         ("VOLUME /a /b\nVOLUME [\"/c d\"]", &["(VOLUME [/a /b])", "(VOLUME [/c d])"]),
         ("STOPSIGNAL SIGTERM", &["(STOPSIGNAL SIGTERM)"]),
+        ("COPY --chown=$UNSET a /c", &["COPY a /c # buildkit"]),
         ("COPY a b /c/", &["COPY a b /c/ # buildkit"]),
         (
             "COPY --link --from=core/gcc --chmod=755 --chown=1:2 --parents a /c",

@@ -167,11 +167,15 @@ fn expand(planner: &Planner<'_>, state: &State, line: &Transfer) -> Result<Expan
     };
     let chown = line.chown.as_ref().map(|owner| {
         let text = word(owner)?;
+        // As in Docker, an unset variable leaves the files with their usual owner.
+        if text.is_empty() {
+            return Ok(None);
+        }
         let account = Account::for_files(&text).map_err(|expected| {
             let message = format!("{text:?} owns no files");
             planner.recipe.error(owner.span(), message, expected)
         })?;
-        Ok((text, account))
+        Ok(Some((text, account)))
     });
     let chmod = line.chmod.as_ref().map(|mode| {
         let text = word(mode)?;
@@ -183,7 +187,7 @@ fn expand(planner: &Planner<'_>, state: &State, line: &Transfer) -> Result<Expan
     Ok(Expanded {
         sources: line.sources.iter().map(source).collect::<Result<_, Error>>()?,
         dest: word(&line.dest)?,
-        chown: chown.transpose()?,
+        chown: chown.transpose()?.flatten(),
         chmod: chmod.transpose()?,
         exclude: line.exclude.iter().map(exclude).collect::<Result<_, _>>()?,
         inline: line.inline.iter().map(|doc| inline(planner, state, doc)).collect::<Result<_, _>>()?,
