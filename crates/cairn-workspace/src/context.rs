@@ -23,14 +23,16 @@ impl Workspace {
         Some(Outputs::of(self.store().ok()?, &application.dir, &file, target))
     }
 
-    /// Call this before an application's image is recorded, signed or called reproducible.
-    pub fn warn_of_untracked_files(&self) {
+    /// Call this before an application's image is recorded, signed or called reproducible. Returns whether it warned.
+    pub fn warn_of_untracked_files(&self) -> bool {
         // An application that cannot be read is reported by whatever needs it.
         if let Some(application) = self.application()
             && let Ok(tree) = self.tree()
             && let Some(warning) = context::untracked_warning(&tree.packages[&application.name])
         {
             self.ui.warn(&warning);
+            return true;
         }
+        false
     }
 }

@@ -61,7 +61,9 @@ impl Workspace {
         Ok(())
     }
 
-    pub fn warn_of_untracked_files(&self) {}
+    pub fn warn_of_untracked_files(&self) -> bool {
+        false
+    }
 
     pub fn write_locks(&self, _: &Path) -> Result<Vec<(&str, PathBuf)>> {
         unavailable()

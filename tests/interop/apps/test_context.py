@@ -35,6 +35,7 @@ class Context(ApplicationTest):
         self.call("sh", "-c", "git init -q && git add .")
         for command in ["build", "--update"], ["reproduce", "--with=none"], ["lint"]:
             self.assertIn("no clone can repeat it: .env.", self.cairn(*command, "."))
+        self.assertIn("Checked app/main: 1 warning", self.cairn("lint", "."))
         self.write(".dockerignore", ".git\n.env")
         self.assertNotIn("does not track", self.cairn("build", "--update", "."))
 
