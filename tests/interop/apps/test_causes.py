@@ -30,6 +30,12 @@ class Causes(ApplicationTest):
         self.with_shell(f"{user} {shadow_fix}\n{cache_fix} {cache}")
         self.cairn("reproduce", "--with=none", ".")
 
+    def test_the_list_of_a_wheels_hashes_gets_no_advice_of_its_own(self) -> None:
+        self.with_shell("WORKDIR /a.dist-info\nRUN date >uv_cache.json && sha256sum uv_cache.json >RECORD")
+        said = self.cairn("reproduce", "--with=none", "-q", ".", status=3)
+        self.assertIn("UV_NO_INSTALLER_METADATA=1", said)
+        self.assertNotIn("wrote a.dist-info/RECORD", said)
+
     def test_a_copied_or_removed_file_is_traced_to_the_line_that_made_it(self) -> None:
         copies = [f"FROM scratch\nCOPY --from=shell {paths}" for paths in ("/a /b", "/a/date /b", "/a/d* /b/")]
         for rest in [*copies, "RUN rm /a/date"]:

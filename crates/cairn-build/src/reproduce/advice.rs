@@ -31,7 +31,13 @@ pub fn advice(engine: &Engine, result: &Reproduced) -> Vec<String> {
     let package = &engine.tree.packages[name];
     let writers = engine.writers(name, &result.differences).unwrap_or_default();
     let mut causes: BTreeMap<_, Vec<&str>> = BTreeMap::new();
+    // A Python package's RECORD has the hashes of its other files, so it differs whenever one of them does.
+    let is_record = |difference: &Difference| difference.path.ends_with(".dist-info/RECORD");
+    let has_other_file = !result.differences.iter().all(is_record);
     for (index, difference) in result.differences.iter().enumerate() {
+        if is_record(difference) && has_other_file {
+            continue;
+        }
         let step = writers.get(index).and_then(Option::as_ref).map(|step| (step.line, &step.text));
         causes.entry((step, fix(difference))).or_default().push(&difference.path);
     }
@@ -85,6 +91,9 @@ fn fix(difference: &Difference) -> Option<String> {
         _ if path.ends_with(".pyc") => {
             "write no bytecode: put ENV PYTHONDONTWRITEBYTECODE=1 before that line, and give pip --no-compile"
         }
+        _ if path.ends_with("/uv_cache.json") => {
+            "uv records file times: put ENV UV_NO_INSTALLER_METADATA=1 before that line"
+        }
         Change::Large { .. } if path.starts_with("/layer ") => {
             "a later line removes or replaces the file that differs; do that in the same RUN"
         }
@@ -120,6 +129,7 @@ mod tests {
             ("home/node/.npm/_cacache/tmp/a", Some("target=/home/node/.npm …")),
             ("tmp/build/a.pyc", Some("target=/tmp …")),
             ("app/__pycache__/a.pyc", Some("--no-compile")),
+            ("lib/a-1.dist-info/uv_cache.json", Some("UV_NO_INSTALLER_METADATA=1 before that line")),
             ("etc/shadow-", Some("/etc/shadow*")),
             ("app/my.cache/a", None),
         ] {

@@ -94,9 +94,15 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     if names.is_empty() {
         return differs.map_or(Ok(()), Err);
     }
+    let next_step = match workspace.application() {
+        Some(_) => {
+            Hint::from("to find the cause, repeat this command with --same clock, or with another condition")
+        }
+        None => Hint::Command("reproduce --same clock NAME    # try each condition to find the cause".into()),
+    };
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
         .hint("the lines above show the file, the bytes and the likely cause")
-        .suggest("reproduce --same clock NAME    # try each condition to find the cause"))
+        .hint(next_step))
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.
