@@ -8,6 +8,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::tree::read_text;
+use cairn_core::url::is_url;
 use cairn_packaging::lock::python::{PythonLock, requirements};
 
 use super::{Attempt, go};
@@ -122,7 +123,7 @@ impl<'a> LockFile<'a> {
 
 /// The path that `name` stands for in the file at `path`.
 fn beside(path: &str, name: &str) -> String {
-    if name.starts_with('/') || name.contains("://") {
+    if name.starts_with('/') || is_url(name) {
         return name.to_owned();
     }
     let mut parts = Vec::new();

@@ -12,7 +12,7 @@ use super::document::{Document, Use};
 use super::original::{Family, Original};
 use super::outcome::Remark;
 use super::project::Project;
-use super::{pallets, versions};
+use super::{is_in, pallets, versions};
 use crate::images;
 use crate::publishers::Publishers;
 
@@ -50,7 +50,12 @@ impl Pinned {
     pub fn remarks(&self, document: &Document, project: &Project, image: &Use<'_>) -> Vec<Remark> {
         let Some(original) = &self.original else { return Vec::new() };
         let package = &self.package;
-        let mut remarks = Vec::from_iter(versions::of_move(package, original, &self.version));
+        let is_versioned = original.family != Family::Stagex && !is_in("base static", &original.software);
+        let mut remarks = Vec::from_iter(match &original.version {
+            Some(wanted) => versions::of_change(package, wanted, &self.version),
+            None if is_versioned => Some(versions::of_unknown(package, &self.version)),
+            None => None,
+        });
         remarks.extend(
             project
                 .conflicts(&document.text, &original.software, &self.version)

@@ -4,7 +4,6 @@ use std::cmp::Ordering;
 
 use cairn_core::tree::Name;
 
-use super::original::{Family, Original};
 use super::outcome::Remark;
 use super::{is_in, pallets};
 
@@ -32,22 +31,13 @@ pub fn series(software: &str, version: &str) -> String {
     version.split('.').take(parts).collect::<Vec<_>>().join(".")
 }
 
-/// What the user must know about the version of an image that has just moved.
-pub fn of_move(package: &Name, original: &Original, version: &str) -> Option<Remark> {
-    let software = original.software.as_str();
-    let Some(wanted) = &original.version else {
-        let is_versioned = original.family != Family::Stagex && !is_in("base static", software);
-        if !is_versioned {
-            return None;
-        }
-        let risk = consequence(software, Ordering::Less);
-        let warning = format!("{package} has version {version}; if the old image was newer, {risk}");
-        return Some(Remark::Warning(warning));
-    };
-    of_change(package, wanted, version)
+/// The warning for an image that has just moved, if its old tag stated no version.
+pub fn of_unknown(package: &Name, version: &str) -> Remark {
+    let risk = consequence(pallets::software(package), Ordering::Less);
+    Remark::Warning(format!("{package} has version {version}; if the old image was newer, {risk}"))
 }
 
-/// The same for a publisher's new image. An update within a pallet's series needs no remark.
+/// The remark on a publisher's new image. An update within a pallet's series needs none.
 pub fn of_update(package: &Name, old: &str, new: &str) -> Option<Remark> {
     let is_new_series = compare(new, &series(pallets::software(package), old)).is_ne();
     let is_downgrade = compare(new, old).is_lt();
@@ -55,7 +45,8 @@ pub fn of_update(package: &Name, old: &str, new: &str) -> Option<Remark> {
     if is_downgrade || is_major_update { of_change(package, old, new) } else { None }
 }
 
-fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> {
+/// What the user must know about getting `version` instead of `wanted`.
+pub fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> {
     let software = pallets::software(package);
     let change = format!("{package} has version {version}, not {wanted}");
     match compare(version, &series(software, wanted)) {
