@@ -87,6 +87,22 @@ impl<'a> AccountCommand<'a> {
         self.operands[0]
     }
 
+    /// shadow-utils counts system accounts down from 999; busybox and Debian count up from 100.
+    pub fn counts_down(&self) -> bool {
+        self.has("system") && is_in("useradd groupadd", self.program)
+    }
+
+    /// Whether it creates a user whose group has the same name.
+    pub fn creates_own_group(&self) -> bool {
+        match self.program {
+            _ if self.has("gid ingroup no-user-group") => false,
+            "useradd" => true,
+            "adduser" if self.has("system") => self.has("group"),
+            "adduser" => self.operands.len() == 1 || self.has("disabled-password uid"),
+            _ => false,
+        }
+    }
+
     /// Whether busybox runs it as it is.
     pub fn suits_busybox(&self) -> bool {
         match self.program {

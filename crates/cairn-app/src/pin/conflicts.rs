@@ -9,7 +9,7 @@ use super::{is_in, versions};
 const GLIBC_ONLY: &str = "jaxlib mediapipe onnxruntime playwright ray tensorflow torch";
 
 /// Common packages, and the first release of each that supports Python 3.13.
-const SINCE_PYTHON_3_13: [(&str, &str); 15] = [
+const SINCE_PYTHON_3_13: [(&str, &str); 22] = [
     ("aiohttp", "3.10"),
     ("asyncpg", "0.30"),
     ("cffi", "1.17"),
@@ -17,13 +17,20 @@ const SINCE_PYTHON_3_13: [(&str, &str); 15] = [
     ("gevent", "24.10"),
     ("greenlet", "3.1"),
     ("grpcio", "1.66"),
+    ("httptools", "0.6.2"),
     ("lxml", "5.3"),
+    ("matplotlib", "3.9.2"),
     ("numpy", "2.1"),
+    ("orjson", "3.10.7"),
     ("pandas", "2.2.3"),
     ("pillow", "10.4"),
     ("poetry", "1.8"),
+    ("psycopg-binary", "3.2.2"),
+    ("psycopg2", "2.9.10"),
     ("psycopg2-binary", "2.9.10"),
     ("pydantic-core", "2.20"),
+    ("pyyaml", "6.0.1"),
+    ("scipy", "1.14.1"),
     ("uvloop", "0.21"),
 ];
 
@@ -38,9 +45,13 @@ impl Project {
             "python" => {
                 [self.python_range_conflicts(version), self.wheel_conflicts(dockerfile, version)].concat()
             }
-            "java" => self.gradle_conflict(version).into_iter().chain(self.grpc_conflict()).collect(),
+            "java" => {
+                self.gradle_conflict(dockerfile, version).into_iter().chain(self.grpc_conflict()).collect()
+            }
             "node" => self.node_conflicts(dockerfile, version),
-            "rust" => self.bindgen_conflict().into_iter().collect(),
+            "php" => self.php_conflict(version).into_iter().collect(),
+            "ruby" => self.ruby_conflict(version).into_iter().collect(),
+            "rust" => self.bindgen_conflict().into_iter().chain(self.time_conflict()).collect(),
             _ => Vec::new(),
         }
     }
@@ -77,7 +88,10 @@ impl Project {
         self.dependencies(PYTHON_FILES).into_iter().chain(in_dockerfile).filter_map(conflict).collect()
     }
 
-    fn gradle_conflict(&self, java: &str) -> Option<String> {
+    fn gradle_conflict(&self, dockerfile: &str, java: &str) -> Option<String> {
+        if !dockerfile.contains("gradle") {
+            return None;
+        }
         let (_, text) = self.files("gradle/wrapper/gradle-wrapper.properties").pop_first()?;
         let gradle = text.split("/gradle-").skip(1).find_map(versions::leading)?;
         let first = if versions::compare(java, "25").is_ge() { "9.1.0" } else { "8.5" };
@@ -125,6 +139,38 @@ impl Project {
         conflicts
     }
 
+    fn php_conflict(&self, php: &str) -> Option<String> {
+        let (path, text) = self.files("composer.json").pop_first()?;
+        let package = Value::parse(text.as_bytes()).ok()?;
+        let range = package.get("require")?.get("php")?.as_str()?;
+        // Composer's ~ is Python's ~=.
+        if allows(&range.replace('~', "~="), php) {
+            return None;
+        }
+        Some(format!("{path} requires PHP {range}: allow {php} there, and update the lock file"))
+    }
+
+    fn ruby_conflict(&self, ruby: &str) -> Option<String> {
+        let (path, text) = self.files("Gemfile").pop_first()?;
+        let line = text.lines().find(|line| line.starts_with("ruby "))?;
+        let range = if line.contains(".ruby-version") {
+            self.files(".ruby-version").pop_first()?.1.trim().trim_start_matches("ruby-").to_owned()
+        } else {
+            line.split(['"', '\'']).skip(1).step_by(2).collect::<Vec<_>>().join(", ")
+        };
+        if allows(&range, ruby) {
+            return None;
+        }
+        Some(format!("{path} requires Ruby {range}: allow {ruby} there, and update the lock file"))
+    }
+
+    fn time_conflict(&self) -> Option<String> {
+        let is_affected = |version: &str| matches!(versions::numbers(version)[..], [0, 3, 20..35]);
+        let mut locked = self.dependencies("Cargo.lock").into_iter();
+        let (_, old) = locked.find(|(name, version)| name == "time" && is_affected(version))?;
+        Some(format!("the crate time {old} can fail with Rust 1.80 and later: run cargo update time@{old}"))
+    }
+
     fn bindgen_conflict(&self) -> Option<String> {
         let mut locked = self.dependencies("Cargo.lock").into_iter();
         let (_, old) = locked
@@ -135,7 +181,7 @@ impl Project {
     }
 }
 
-/// Whether a version is in a range, as Python, Poetry or npm write it.
+/// Whether a version is in a range, as Python, Poetry, npm, Bundler or Composer write it.
 fn allows(range: &str, version: &str) -> bool {
     let holds = |clause: &str| {
         let (operator, bound) = clause.split_at(clause.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
@@ -146,24 +192,39 @@ fn allows(range: &str, version: &str) -> bool {
             "<=" => order.is_le(),
             "!=" => order.is_ne(),
             "" | "==" => order.is_eq(),
-            "^" => order.is_ge() && versions::numbers(version).first() == versions::numbers(bound).first(),
             "~" => is_same_series,
-            "~=" if versions::numbers(bound).len() > 2 => is_same_series,
+            "~=" | "~>" if versions::numbers(bound).len() > 2 => is_same_series,
+            "^" | "~=" | "~>" => {
+                order.is_ge() && versions::numbers(version).first() == versions::numbers(bound).first()
+            }
             _ => order.is_ge(),
         }
     };
-    let range = range.replace(" <", ",<");
-    range.split("||").any(|part| part.split(',').all(holds))
+    let range = range.replace(" <", ",<").replace("||", "|");
+    range.split('|').any(|part| part.split(',').all(holds))
 }
 
 #[cfg(test)]
 mod tests {
     #[test]
     fn a_range_that_excludes_our_version_is_noticed() {
-        for range in [">=3.9", "^3.8", "~=3.11", "==3.13.*", ">=3.10, <4", "*", "~2.7 || ^3.6"] {
+        for range in
+            [">=3.9", "^3.8", "~=3.11", "==3.13.*", ">=3.10, <4", "*", "~2.7 || ^3.6", "^2.7|^3.0", "~> 3.1"]
+        {
             assert!(super::allows(range, "3.13.2"), "{range}");
         }
-        for range in [">=3.14", ">=3.9,<3.13", "~=3.12.1", "~3.12", "3.11.*", "^2.7", ">=2 <3", "2.x"] {
+        for range in [
+            ">=3.14",
+            ">=3.9,<3.13",
+            "~=3.12.1",
+            "~3.12",
+            "3.11.*",
+            "^2.7",
+            ">=2 <3",
+            "2.x",
+            "~> 3.12.0",
+            "~> 2.7",
+        ] {
             assert!(!super::allows(range, "3.13.2"), "{range}");
         }
     }

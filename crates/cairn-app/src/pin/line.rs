@@ -86,6 +86,20 @@ impl Line {
         matches!(self.kind, Kind::Run(_))
     }
 
+    /// Whether it says what the container runs.
+    pub fn is_start_command(&self) -> bool {
+        matches!(self.kind, Kind::Cmd(_) | Kind::Entrypoint(_))
+    }
+
+    /// Where a COPY or ADD puts its files.
+    pub fn destination(&self) -> Option<&str> {
+        match &self.kind {
+            Kind::Copy(copy) => Some(&copy.transfer.dest.text),
+            Kind::Add(add) => Some(&add.transfer.dest.text),
+            _ => None,
+        }
+    }
+
     pub fn runs(&self, programs: &str, arguments: &str) -> bool {
         self.commands.iter().any(|command| command.runs(programs, arguments))
     }
@@ -93,7 +107,8 @@ impl Line {
     /// The words that may name a program or script, to be run in the build or in the container.
     pub fn programs(&self) -> Vec<&str> {
         if matches!(self.kind, Kind::Cmd(_) | Kind::Entrypoint(_) | Kind::Healthcheck(_) | Kind::Shell(_)) {
-            return words(&self.text).collect();
+            let arguments = self.text.split([' ', '"']).filter(|argument| !argument.starts_with('-'));
+            return arguments.flat_map(words).collect();
         }
         let mut programs = Vec::new();
         for command in &self.commands {

@@ -74,6 +74,9 @@ impl Original {
             }
             [_, "astral-sh" | "astral", "uv"] => (distribution, "uv", "python", Some(after("python")?)),
             [_, "lukemathwalker", name @ "cargo-chef"] => (distribution, name, "rust", after("rust-")),
+            [.., "nginxinc" | "nginx", name @ "nginx-unprivileged"] => {
+                (distribution, name, "nginx", Some(tag))
+            }
             [_, "chainguard", "static"] => (Family::Distroless, "chainguard", "static", None),
             [_, "distroless", whole] => {
                 let name = whole.split(|c: char| !c.is_ascii_alphabetic()).next()?;
@@ -99,6 +102,22 @@ impl Original {
     pub fn has_build_tools(&self) -> bool {
         let is_large = is_in("elixir erlang gcc go node perl python ruby rust", &self.software);
         self.family == Family::Debian && is_large && !self.tag.contains("slim")
+    }
+
+    /// Whether its /bin/sh is dash. Images from Red Hat's family have bash there.
+    pub fn has_dash(&self) -> bool {
+        let is_red_hat = ["corretto", "oracle", "ubi"]
+            .iter()
+            .any(|word| self.name.contains(word) || self.tag.contains(word));
+        self.family == Family::Debian && !is_red_hat
+    }
+
+    /// Python's images came with setuptools until 3.11.
+    pub fn has_setuptools(&self) -> bool {
+        let is_old = |version: &String| versions::compare(version, "3.12").is_lt();
+        self.name == "python"
+            && self.family != Family::Distroless
+            && self.version.as_ref().is_some_and(is_old)
     }
 
     pub fn is_nonroot(&self) -> bool {

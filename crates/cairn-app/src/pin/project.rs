@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use cairn_core::containerfile::Kind;
 use cairn_core::tree::read_text;
 
+use super::line::Line;
 use super::{Document, is_in, versions};
 
 pub const PYTHON_FILES: &str = "requirements.txt uv.lock poetry.lock pylock.toml";
@@ -63,6 +64,17 @@ impl Project {
         ends.find_map(|end| self.files(end).into_values().next())
     }
 
+    /// The shell scripts that a line runs. One that is not among the project's files is assumed to be for bash.
+    pub fn scripts(&self, line: &Line) -> Vec<String> {
+        let paths = line.programs().into_iter().filter(|path| path.contains('/') || path.ends_with(".sh"));
+        let read = |path: &str| match self.script(path) {
+            None if path.ends_with(".sh") => Some("#!/bin/bash".to_owned()),
+            script => script,
+        };
+        let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
+        paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
+    }
+
     /// The name of each package in these files, and its version, which is empty unless it is fixed.
     pub fn dependencies(&self, files: &str) -> BTreeSet<(String, String)> {
         let mut found = BTreeSet::new();
@@ -91,6 +103,14 @@ impl Project {
 
     pub fn has_python_package(&self, names: &str) -> bool {
         self.dependencies(PYTHON_FILES).iter().any(|(name, _)| is_in(names, name))
+    }
+
+    /// gunicorn before 21 does, and the current setuptools no longer has that module.
+    pub fn imports_pkg_resources(&self) -> bool {
+        let dependencies = self.dependencies(PYTHON_FILES);
+        dependencies
+            .iter()
+            .any(|(name, version)| name == "gunicorn" && versions::compare(version, "21").is_lt())
     }
 
     pub fn has_node_addon(&self) -> bool {

@@ -5,6 +5,7 @@
 //! | [`installs`] | `apk add` and `apt-get install` |
 //! | [`tools`] | programs that the old image came with |
 //! | [`accounts`] | users and groups |
+//! | [`commands`] | commands that would have another effect |
 //! | [`defaults`] | the user, working directory, entry point and variables of the old image |
 //! | [`paths`] | files that are somewhere else now |
 //! | [`obstacles`] | what is left for the user |
@@ -14,6 +15,7 @@
 //! changes lines that could not work as they are.
 
 mod accounts;
+mod commands;
 mod defaults;
 mod installs;
 mod mounts;
@@ -86,6 +88,7 @@ impl<'s> Stage<'s, '_> {
                 self.add_tools_for(line);
             }
             self.translate_accounts(line);
+            self.translate_commands(line);
             self.translate_paths(line);
             self.name_obstacles(line);
             self.suggest_mount(line);
@@ -103,6 +106,11 @@ impl<'s> Stage<'s, '_> {
 
     fn lines(&self) -> &'s [Line] {
         &self.document.stages[self.index].lines
+    }
+
+    /// The lines that run before this one, including those of the stages below.
+    fn lines_before(&self, line: &Line) -> impl Iterator<Item = &'s Line> {
+        self.document.lines_up_to(self.index).filter(|other| other.range.start < line.range.start)
     }
 
     /// The variables at the end of the stage.

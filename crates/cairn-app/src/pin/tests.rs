@@ -132,6 +132,11 @@ fn users_and_groups_keep_their_names_and_ids() {
 }
 
 #[test]
+fn commands_keep_their_effect() {
+    check_all("commands.txt");
+}
+
+#[test]
 fn whatever_will_break_is_named_with_its_line() {
     check_all("obstacles.txt");
 }

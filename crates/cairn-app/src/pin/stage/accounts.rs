@@ -21,6 +21,9 @@ const OURS: [(&str, &str); 6] = [
     ("postgres", "70"),
 ];
 
+/// Groups that Debian has and pallets lack.
+const DEBIAN_GROUPS: &str = "plugdev staff sudo";
+
 const PASSWD: &str = "/etc/passwd";
 const GROUP: &str = "/etc/group";
 
@@ -32,6 +35,8 @@ const ADD_NODE: &str =
 pub struct Accounts {
     /// The file and id of each new account, and its name as written.
     created: BTreeMap<(&'static str, String), String>,
+    /// The names of the new groups.
+    groups: BTreeSet<String>,
     /// The file and name of each of our accounts that is gone.
     removed: BTreeSet<(&'static str, &'static str)>,
     /// The same for those that must go before the current line.
@@ -46,25 +51,41 @@ impl Accounts {
         command: &AccountCommand<'_>,
         id: Option<&Token>,
     ) -> Option<String> {
-        // shadow-utils counts system accounts down from 999; busybox and Debian count up from 100.
-        let counts_down = command.has("system") && is_in("useradd groupadd", command.program);
-        let mut free = (100..1000)
-            .rev()
-            .map(|id| id.to_string())
-            .filter(|id| !self.created.contains_key(&(file, id.clone())));
         let value = match id {
             Some(id) => id.value.clone(),
-            None if counts_down => free.next()?,
-            None if command.has("system") => if file == GROUP { "101" } else { "100" }.to_owned(),
-            None => "1000".to_owned(),
+            None => self.next_id(file, command),
         };
         self.claim(file, &command.name().value, &value);
         self.created.entry((file, value.clone())).or_insert_with(|| command.name().raw.clone());
         match id {
             Some(id) => Some(id.raw.clone()),
-            None if counts_down => Some(value),
+            None if command.counts_down() => Some(value),
             None => None,
         }
+    }
+
+    /// The id that the old image gave to an account that did not ask for one.
+    fn next_id(&self, file: &'static str, command: &AccountCommand<'_>) -> String {
+        let (mut id, step) = match command.has("system") {
+            true if command.counts_down() => (999, -1),
+            true => (100, 1),
+            false => (1000, 1),
+        };
+        while self.is_taken(file, &id.to_string()) {
+            id += step;
+        }
+        id.to_string()
+    }
+
+    fn is_taken(&self, file: &'static str, id: &str) -> bool {
+        let is_group_users = file == GROUP && id == "100";
+        is_group_users || self.created.contains_key(&(file, id.to_owned()))
+    }
+
+    /// busybox gives a user's own group the user's id, and fails if another group has it.
+    fn has_clashing_group(&self, command: &AccountCommand<'_>) -> bool {
+        let uid = command.get("uid").map_or_else(|| self.next_id(PASSWD, command), |uid| uid.value.clone());
+        command.creates_own_group() && self.is_taken(GROUP, &uid)
     }
 
     fn claim(&mut self, file: &'static str, name: &str, id: &str) {
@@ -89,6 +110,7 @@ impl Accounts {
             (None, "0") => Some("root".to_owned()),
             (None, "100") => Some("users".to_owned()),
             (None, unknown_id) if unknown_id.parse::<u32>().is_ok() => None,
+            (None, name) if is_in(DEBIAN_GROUPS, name) && !self.groups.contains(name) => None,
             (None, _) => Some(group.raw.clone()),
         }
     }
@@ -97,7 +119,9 @@ impl Accounts {
     fn run(&mut self, command: &AccountCommand<'_>) -> Option<Vec<String>> {
         let name = &command.name().raw;
         let mut commands = match (command.program, &command.operands[1..]) {
-            ("adduser" | "addgroup", [group]) => vec![format!("addgroup {name} {}", group.raw)],
+            // With options, busybox creates the user and ignores the second name.
+            ("adduser", [_]) if command.has("system disabled-password uid") => self.add_user(command)?,
+            ("adduser" | "addgroup", [group]) => vec![format!("addgroup {name} {}", self.group_name(group)?)],
             ("groupadd" | "addgroup", []) => vec![self.add_group(command, command.get("gid"))],
             ("adduser", []) if command.has("group") && !command.has("system") => {
                 vec![self.add_group(command, command.get("gid"))]
@@ -118,14 +142,13 @@ impl Accounts {
             command.get("groups").iter().flat_map(|list| list.raw.trim_matches(['"', '\'']).split(','))
         {
             let group = Token { raw: group.to_owned(), value: group.to_owned(), ..Token::default() };
-            // Debian has these groups, and pallets do not.
-            let group = self.group_name(&group).filter(|group| !is_in("sudo staff plugdev", group))?;
-            commands.push(format!("addgroup {name} {group}"));
+            commands.push(format!("addgroup {name} {}", self.group_name(&group)?));
         }
         if commands.is_empty() { None } else { Some(commands) }
     }
 
     fn add_group(&mut self, command: &AccountCommand<'_>, id: Option<&Token>) -> String {
+        self.groups.insert(command.name().value.clone());
         let id = option("-g", self.create(GROUP, command, id));
         format!("addgroup{}{id} {}", flag(" -S", command.has("system")), command.name().raw)
     }
@@ -136,16 +159,21 @@ impl Accounts {
         let group = match command.get("gid ingroup") {
             Some(group) => Some(self.group_name(group)?),
             None if command.has("no-user-group") => Some("users".to_owned()),
-            None if !is_system => {
+            None if !command.creates_own_group() => None,
+            None if self.groups.contains(&command.name().value) => Some(name.clone()),
+            None if self.has_clashing_group(command) => {
+                commands.push(self.add_group(command, None));
+                Some(name.clone())
+            }
+            None if is_system => {
+                commands.push(self.add_group(command, command.get("uid")));
+                Some(name.clone())
+            }
+            None => {
                 // busybox creates this group by itself.
                 self.create(GROUP, command, command.get("uid"));
                 None
             }
-            None if is_useradd || command.has("group") => {
-                commands.push(self.add_group(command, command.get("uid")));
-                Some(name.clone())
-            }
-            None => None,
         };
         let has_home = if is_useradd { command.has("create-home") } else { !command.has("no-create-home") };
         let given = |names| command.get(names).map(|value| value.raw.clone());
@@ -229,13 +257,21 @@ impl Stage<'_, '_> {
 
     /// Returns whether the command was rewritten.
     fn translate_account_command(&mut self, command: &Command) -> bool {
-        let Some(parsed) = AccountCommand::parse(command) else { return false };
-        let Some(commands) = self.state.accounts.run(&parsed) else { return false };
+        let Some(parsed) = AccountCommand::parse(command) else {
+            self.leave_debian_command(command);
+            return false;
+        };
+        let would_clash = self.state.accounts.has_clashing_group(&parsed);
+        let Some(commands) = self.state.accounts.run(&parsed) else {
+            self.leave_debian_command(command);
+            return false;
+        };
         // Without -D, busybox would ask for a password, and fail.
         let would_prompt = parsed.program == "adduser"
             && parsed.operands.len() == 1
             && !parsed.has("system disabled-password");
-        if parsed.suits_busybox() && !(would_prompt && self.was(Family::Debian)) {
+        let behaves_differently = self.was(Family::Debian) && (would_prompt || would_clash);
+        if parsed.suits_busybox() && !behaves_differently {
             return false;
         }
         let list = commands.join(" && ");
@@ -244,6 +280,14 @@ impl Stage<'_, '_> {
             .edits
             .replace(command.range.clone(), if needs_braces { format!("{{ {list}; }}") } else { list });
         true
+    }
+
+    /// busybox has programs of these names, so they are not reported as missing.
+    fn leave_debian_command(&mut self, command: &Command) {
+        if self.was(Family::Debian) && is_in("adduser addgroup", command.program()) {
+            let remedy = "use only busybox's options, and create any group that it names first";
+            self.leave(command.range.start, command.program(), remedy);
+        }
     }
 
     /// Deals with the accounts that the old image had and the new one lacks.

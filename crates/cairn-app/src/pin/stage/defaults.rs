@@ -42,8 +42,7 @@ impl Stage<'_, '_> {
     }
 
     fn user(&self, base: &Pinned, original: &Original) -> Option<&'static str> {
-        let differs =
-            pallets::is_unprivileged(&base.package) || is_in("caddy httpd nginx", &original.software);
+        let differs = pallets::is_unprivileged(&base.package) || is_in("caddy httpd nginx", &original.name);
         let first = self
             .lines()
             .iter()

@@ -1,5 +1,6 @@
 //! Install commands become pinned COPY lines, and the package manager's other commands disappear.
 
+use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::{Name, PACKAGE_NAMES};
 
 use super::Stage;
@@ -11,23 +12,35 @@ use crate::pin::shell::{Command, Token};
 
 /// Packages whose replacement lacks something in particular.
 const DIFFERENCES: [(&str, &str); 4] = [
-    ("apache2 apache2-utils", "its programs are in /usr/local/apache2/bin, which is not in PATH"),
+    ("dumb-init", "it answers to the old name, but lacks --rewrite and --single-child"),
     ("libpq-dev postgresql-dev", "that includes the server; core/libpq is enough unless you need pg_config"),
     ("gcompat libc6 libc6-compat", "programs that were linked with glibc will not run"),
     ("locales locales-all", "musl always uses UTF-8, and sorts text by bytes"),
 ];
 
+/// Lines that make a replacement's programs available under their old names.
+const ADAPTERS: [(&str, &str); 2] = [
+    ("apache2 apache2-utils", "ENV PATH=$PATH:/usr/local/apache2/bin"),
+    // dumb-init signals the whole process group.
+    (
+        "dumb-init",
+        r#"RUN printf '#!/bin/sh\nexec tini -g "$@"\n' >/usr/bin/dumb-init && chmod +x /usr/bin/dumb-init"#,
+    ),
+];
+
 /// What to do about packages that have no replacement, where there is something better than the general advice.
 const REMEDIES: [(&str, &str); 5] = [
-    ("dumb-init", "install and run tini instead"),
+    ("cron", "remove it, and run busybox's crond, which reads /etc/crontabs"),
     ("sudo", "use USER in the Dockerfile, or install su-exec"),
     ("openrc systemd", "remove it, and start the service's program directly"),
-    ("supervisor pipx py3-setuptools py3-wheel python3-setuptools python3-wheel", "install it with pip"),
+    ("supervisor pipx py3-* python3-*", "install it with pip"),
     (
         "libmariadb3 libmariadb-dev libmysqlclient-dev default-libmysqlclient-dev mariadb-connector-c-dev mariadb-dev",
         "build MariaDB Connector/C from source, or use a driver that needs no C library",
     ),
 ];
+
+const WRITE_NAMES: &str = "write the names out, and run cairn pin again";
 
 impl Stage<'_, '_> {
     pub(super) fn translate_installs(&mut self, line: &Line) {
@@ -64,6 +77,10 @@ impl Stage<'_, '_> {
         let mut replaced = Vec::new();
         for word in words {
             let offset = word.range.start.max(command.range.start);
+            if word.value.contains("$(") || word.value.contains('`') {
+                self.leave(offset, "a computed list of packages", WRITE_NAMES);
+                continue;
+            }
             let mut is_replaced = true;
             for name in package_manager::names(word) {
                 is_replaced &= self.replace_package(line, offset, name);
@@ -95,6 +112,11 @@ impl Stage<'_, '_> {
             return false;
         };
         self.insert_before(line, &copies);
+        if let Some(adapter) = lookup(&ADAPTERS, name)
+            && self.state.done.insert(adapter)
+        {
+            self.insert_before(line, &[adapter.to_owned()]);
+        }
         let ours = found.packages.iter().map(|package| package.as_str()).collect::<Vec<_>>().join(", ");
         let caveat = match found.quality {
             Match::Equivalent => return true,
@@ -149,12 +171,12 @@ fn adds_existing_python_link(command: &Command) -> bool {
 }
 
 fn lookup(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
-    table.iter().find(|(names, _)| is_in(names, name)).map(|(_, text)| *text)
+    table.iter().find(|(names, _)| names.split(' ').any(|pattern| glob(pattern, name))).map(|(_, text)| *text)
 }
 
 fn remedy(name: &str) -> &'static str {
-    if name.contains(['$', '`']) {
-        return "write the names out, and run cairn pin again";
+    if name.contains('$') {
+        return WRITE_NAMES;
     }
     lookup(&REMEDIES, name)
         .unwrap_or("the publisher offers no equivalent; remove it, or build it from source")

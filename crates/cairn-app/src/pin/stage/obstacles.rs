@@ -2,6 +2,7 @@
 
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::containerfile::{Copy, Kind};
+use cairn_core::url::is_url;
 
 use super::Stage;
 use crate::pin::line::{Line, range, words};
@@ -13,35 +14,47 @@ use crate::pin::{is_in, pallets};
 const NO_PACKAGE_MANAGER: &str =
     "there is no package manager; name the packages in a plain RUN apk add, and run cairn pin again";
 
+const SHADOW_UTILS: &str = "useradd groupadd usermod groupmod gpasswd chsh";
+const NO_SHADOW_UTILS: &str = "use busybox's adduser and addgroup, or a numeric USER";
+
 /// Programs that no pallet has.
-const PROGRAMS: [(&str, &str); 12] = [
+const PROGRAMS: [(&str, &str); 13] = [
     ("apk apt apt-get aptitude dnf microdnf yum rpm", NO_PACKAGE_MANAGER),
     (
         "add-apt-repository apt-cache apt-key debconf-set-selections lsb_release",
         "there is no apt; remove this command",
     ),
     ("dpkg dpkg-architecture dpkg-query", "there is no dpkg; for the architecture, use ARG TARGETARCH"),
-    (
-        "useradd groupadd usermod groupmod gpasswd chsh",
-        "use busybox's adduser and addgroup, or a numeric USER",
-    ),
+    (SHADOW_UTILS, NO_SHADOW_UTILS),
     ("rustup", "remove it; pallet/rust-dev has clippy, rustfmt and the targets for musl and WebAssembly"),
     ("musl-gcc", "use gcc, which compiles for musl"),
     ("pecl pear install-php-extensions", "unpack the extension, and give its path to docker-php-ext-install"),
     ("cpanm rebar3", "the pallet lacks it; download it with ADD --checksum"),
     ("rc-update rc-service systemctl update-rc.d", "there is no service manager; start the program in CMD"),
     ("update-alternatives", "create the link with ln -s"),
+    ("scanelf", "remove it; the libraries that the build used stay in the image"),
     ("localedef", "remove it; musl always uses UTF-8"),
     ("setcap", "images have no file capabilities; remove it, and use --cap-add or a port above 1023"),
 ];
 
 /// Patterns for words that only make sense in the old images. A path also matches through its directories.
-const WORDS: [(&str, &str); 7] = [
+const WORDS: [(&str, &str); 12] = [
     ("*-unknown-linux-gnu", "use the target that ends with -musl"),
     ("/lib64 /usr/lib64 /lib/*-linux-gnu /usr/lib/*-linux-gnu", "libraries are in /usr/lib"),
     ("/usr/lib/ld-musl-*", "musl's loader is in /lib"),
     ("/usr/lib/gcc/*/[0-9]*", "gcc has another version; use $(gcc -print-file-name=FILE)"),
-    ("/usr/local/etc/php-fpm.d/www.conf", "the default pool is in /etc/php-fpm.d/www.conf"),
+    ("/usr/local/etc/php-fpm.d/*docker.conf", "these settings are in /etc/php-fpm.d/www.conf"),
+    (
+        "/etc/apache2 a2dis* a2en* apache2ctl",
+        "the program is httpd, and it reads /usr/local/apache2/conf/httpd.conf",
+    ),
+    ("/etc/php8* /etc/php/8.*", "PHP reads /etc/php/conf.d, and php-fpm reads /etc/php-fpm.d"),
+    ("php8? php8.? php-fpm8* /usr/*bin/php*8*", "the programs are /usr/bin/php and /usr/sbin/php-fpm"),
+    (
+        "//*/nvm-sh/nvm //*/dist/*/node-v*-linux-*",
+        "that Node needs glibc; use RUN apk add nodejs, and run cairn pin again",
+    ),
+    ("//*/wasm-pack/installer", "that script needs rustup; use cargo install wasm-pack"),
     ("/etc/nginx/sites-* /etc/nginx/http.d", "nginx reads /etc/nginx/conf.d"),
     ("//deb.nodesource.*", "remove this command; installing nodejs is enough"),
 ];
@@ -51,7 +64,7 @@ impl Stage<'_, '_> {
         match &line.kind {
             Kind::Add(add)
                 if add.checksum.is_none()
-                    && add.transfer.sources.iter().any(|url| url.text.contains("://")) =>
+                    && add.transfer.sources.iter().any(|source| is_url(&source.text)) =>
             {
                 self.leave(line.range.start, "a download without a hash", "add --checksum=sha256:HASH");
             }
@@ -64,6 +77,14 @@ impl Stage<'_, '_> {
             }
             _ => {}
         }
+        if self.original().is_some() {
+            self.check_scripts(line);
+            if line.is_start_command() || matches!(line.kind, Kind::Env(_)) {
+                self.check_words(line.range.start, &line.text);
+            } else if let Some(destination) = line.destination() {
+                self.check_words(line.range.start, destination);
+            }
+        }
         for command in &line.commands {
             let is_translated = self.outcome.edits.covers(&command.range);
             if is_translated || self.is_on_pallet() && Request::of(command).is_some() {
@@ -73,6 +94,16 @@ impl Stage<'_, '_> {
             self.check_words(command.range.start, text);
             if self.base().is_some() {
                 self.check_programs(command, text);
+            }
+        }
+    }
+
+    /// Entry scripts often adapt an account to the owner of a volume.
+    fn check_scripts(&mut self, line: &Line) {
+        for script in self.project.scripts(line) {
+            let code = script.lines().filter(|text| !text.trim_start().starts_with('#'));
+            if let Some(program) = code.flat_map(words).find(|word| is_in(SHADOW_UTILS, word)) {
+                self.leave(line.range.start, &format!("{program} in this line's script"), NO_SHADOW_UTILS);
             }
         }
     }
@@ -142,6 +173,23 @@ impl Stage<'_, '_> {
         }
     }
 
+    /// A pallet has only links to its interpreter in /usr/local.
+    fn check_copy_of_interpreter(&mut self, offset: usize, copy: &Copy, software: &str) {
+        let program = format!("/usr/local/bin/{software}");
+        let has_program = |path: &str| {
+            let path = path.trim_end_matches(|c: char| c.is_ascii_digit() || "./*".contains(c));
+            path == program || is_in("/usr/local /usr/local/bin", path)
+        };
+        let package = format!("core/{software}");
+        let is_missing = is_in("node python ruby", software) && !self.has(&package);
+        if is_missing && copy.transfer.sources.iter().any(|source| has_program(&source.text)) {
+            let remedy = format!(
+                "it needs files outside /usr/local; use COPY --from={package} . /, and run cairn pin again"
+            );
+            self.leave(offset, &format!("this copy of {software}"), &remedy);
+        }
+    }
+
     fn check_copy(&mut self, line: &Line, copy: &Copy) {
         let Some(from) = &copy.from else { return };
         let (offset, destination) = (line.range.start, copy.transfer.dest.text.as_str());
@@ -157,6 +205,7 @@ impl Stage<'_, '_> {
             return;
         };
         let Some(original) = &image.original else { return };
+        self.check_copy_of_interpreter(offset, copy, &original.software);
         let is_whole = copy.transfer.sources.iter().any(|source| is_in(". /", &source.text));
         let base = self.document.origin(self.index, &self.document.recipe.stages[self.index].base).0;
         if !is_unchanged {

@@ -34,6 +34,10 @@ impl Stage<'_, '_> {
         if let Some(base) = self.base() {
             self.follow_move(&own, base);
         }
+        // The file at the old path has no pool, and the one at the new path includes it.
+        if line.is_start_command() && self.original().is_some_and(|original| original.software == "php") {
+            self.replace_path(&own, "/usr/local/etc/php-fpm.conf", "/etc/php-fpm.conf");
+        }
         if self.original().is_some() && self.has("user/tini") {
             self.replace_path(&own, "/sbin/tini", "/usr/bin/tini");
         }
@@ -65,6 +69,7 @@ impl Stage<'_, '_> {
             "go" => self.replace_path(part, "/usr/local/go", "/usr/lib/go"),
             "java" | "jre" => self.replace_path(part, "/opt/java/openjdk", &format!("/usr/lib/jvm/{series}")),
             "node" => self.replace_path(part, "/nodejs/bin/node", "/usr/bin/node"),
+            "php" => self.replace_path(part, "/usr/local/etc/php-fpm.d/www.conf", "/etc/php-fpm.d/www.conf"),
             "postgresql" => {
                 let Some(old) = original.version.as_ref().map(|old| versions::series(software, old)) else {
                     return;

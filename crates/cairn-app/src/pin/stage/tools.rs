@@ -13,30 +13,40 @@ use crate::pin::{is_in, pallets, versions};
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
 
 /// Programs that images based on Debian may have, and their packages.
-const PROGRAMS: [(&str, &str); 9] = [
+const PROGRAMS: [(&str, &str); 11] = [
     ("bash", "core/bash"),
     ("curl", "core/curl"),
     ("file", "user/file"),
     ("git", "user/git"),
     ("gpg", "user/gnupg"),
+    ("ldconfig", "core/musl"),
     ("make", "core/make"),
     ("perl", "core/perl"),
+    ("setpriv", "user/util-linux"),
     ("ssh ssh-keygen ssh-keyscan scp", "user/openssh"),
     ("xz", "core/xz"),
 ];
 
 /// Programs, the options of theirs that busybox lacks, and the package with GNU's version.
-const GNU_OPTIONS: [(&str, &str, &str); 5] = [
+const GNU_OPTIONS: [(&str, &str, &str); 6] = [
     (
         "chgrp chmod chown cp ln rm sha256sum sha512sum",
-        "--check --force --preserve --recursive --reference --symbolic -sr",
+        "--check --force --preserve --recursive --reference --symbolic --verbose -sr",
+        "core/coreutils",
+    ),
+    (
+        "base64 cut date head sort tee",
+        "--append --decode --fields --iso-8601 --lines --rfc-3339 --unique",
         "core/coreutils",
     ),
     ("find", "-execdir -printf -regextype -xtype", "core/findutils"),
-    ("grep", "-P -Po -oP --include --exclude", "core/grep"),
+    ("grep", "-P -Po -oP --exclude --include --quiet", "core/grep"),
     ("sed", "-z --follow-symlinks", "core/sed"),
     ("tar", "--mtime --owner --sort --transform --wildcards", "core/tar"),
 ];
+
+/// This release still has pkg_resources, and its `setup.py install` still installs dependencies.
+const INSTALL_SETUPTOOLS: &str = "RUN pip install --no-cache-dir setuptools==79.0.1 wheel==0.45.1";
 
 impl Stage<'_, '_> {
     /// Adds the program that the old image is named after.
@@ -50,6 +60,9 @@ impl Stage<'_, '_> {
             "maven" => self.require(offset, "user/maven"),
             "cc" => self.require(offset, "core/gcc-runtime"),
             "uv" => self.setup.push(install_uv(&original.tag, &["uv", "uvx"], "/usr/local/bin/")),
+            "nginx-unprivileged" => {
+                self.setup.push("RUN sed -i 's/80;/8080;/' /etc/nginx/conf.d/default.conf".to_owned());
+            }
             "cargo-chef" => {
                 let version = versions::leading(&original.tag).map(|version| format!("@{version}"));
                 self.setup
@@ -62,11 +75,12 @@ impl Stage<'_, '_> {
     pub(super) fn add_tools_for(&mut self, line: &Line) {
         self.replace_copy_of_uv(line);
         let Some(original) = self.original() else { return };
-        let scripts = self.scripts(line);
+        let scripts = self.project.scripts(line);
         let mut programs = line.programs();
-        // The interpreter of each script, and the first word of each of its lines.
+        // The interpreter of each script, and the first program in each of its lines.
         for text in scripts.iter().flat_map(|script| script.lines()) {
-            programs.extend(words(text).take(if text.starts_with("#!") { 3 } else { 1 }));
+            let command = words(text).skip_while(|word| is_in("! -- exec if set until while", word));
+            programs.extend(command.take(if text.starts_with("#!") { 3 } else { 1 }));
         }
         let runs =
             |names: &str| programs.iter().any(|path| is_in(names, path.rsplit('/').next().unwrap_or(path)));
@@ -85,6 +99,16 @@ impl Stage<'_, '_> {
                 }
             }
         }
+        // PHP's images have curl on Alpine too.
+        if original.software == "php" && runs("curl") {
+            self.require(line.range.start, "core/curl");
+        }
+        if original.has_build_tools() && runs("python3") {
+            self.require(line.range.start, "core/python");
+        }
+        if original.has_setuptools() && self.needs_setuptools(line) && self.state.done.insert("setuptools") {
+            self.setup.push(INSTALL_SETUPTOOLS.to_owned());
+        }
         // busybox's wget runs openssl for HTTPS.
         let needs_openssl = runs("openssl") || runs("wget") && !line.text.contains("http://");
         if needs_openssl && !is_in("nginx node python", &original.software) {
@@ -98,15 +122,10 @@ impl Stage<'_, '_> {
         }
     }
 
-    /// The shell scripts that a line runs. One that is not among the project's files is assumed to be for bash.
-    fn scripts(&self, line: &Line) -> Vec<String> {
-        let paths = line.programs().into_iter().filter(|path| path.contains('/') || path.ends_with(".sh"));
-        let read = |path: &str| match self.project.script(path) {
-            None if path.ends_with(".sh") => Some("#!/bin/bash".to_owned()),
-            script => script,
-        };
-        let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
-        paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
+    fn needs_setuptools(&self, line: &Line) -> bool {
+        line.runs("python python3", "setup.py ./setup.py")
+            || line.runs("pip pip3", "--no-build-isolation")
+            || line.runs("pip pip3", "install") && self.project.imports_pkg_resources()
     }
 
     fn add_build_tools(&mut self, line: &Line, original: &Original) {
