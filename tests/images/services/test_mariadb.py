@@ -1,6 +1,6 @@
 import hashlib
 
-from containers import LOCKED_DOWN, Container, ServiceTest, sql_files
+from containers import LOCKED_DOWN, Container, ServiceTest, needs_our_build, sql_files
 
 SETTINGS = ("--env=MARIADB_ROOT_PASSWORD=secret", "--env=MARIADB_DATABASE=shop")
 INIT = "/docker-entrypoint-initdb.d"
@@ -188,3 +188,14 @@ class MariaDB(ServiceTest):
         self.assertEqual(sql(server, "SELECT count(*) FROM t"), "3")
         self.assertNotIn("10.11", server.sh("cat /var/lib/mysql/mariadb_upgrade_info"))
         server.sh("zstd -dc /var/lib/mysql/system_mysql_backup_10.11.2-MariaDB.sql.zst | grep -c global_priv")
+
+    @needs_our_build
+    def test_the_memory_of_a_dropped_table_is_returned(self) -> None:
+        server = self.start("--env=MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1", "--env=MARIADB_INITDB_SKIP_TZINFO=1")
+        megabytes = "awk '/RssAnon/ { print int($2 / 1024) }' /proc/1/status"
+        before = int(server.sh(megabytes))
+        script = """SET max_heap_table_size = 200000000;
+            CREATE TEMPORARY TABLE t (n binary(250)) ENGINE = MEMORY SELECT seq n FROM seq_1_to_400000;
+            DROP TABLE t;"""
+        server.exec("mariadb", "-uroot", "mysql", stdin=script)
+        self.assertLess(int(server.sh(megabytes)) - before, 30)

@@ -189,3 +189,14 @@ class PostgreSQL(ServiceTest):
         self.assertEqual(sql(server, "SELECT count(*) FROM t", "shop"), "2000")
         (top / "data/standby.signal").touch()
         self.refuses("needs a primary", "--user=65534", f"--volume={top}/data:{DATA}")
+
+    @needs_our_build
+    def test_a_pooled_connection_returns_the_memory_of_a_finished_sort(self) -> None:
+        script = r"""SET work_mem = '64MB';
+            SELECT repeat('x', 400) || g FROM generate_series(1, 100000) g ORDER BY -g OFFSET 100000;
+            SELECT substring(pg_read_file('/proc/self/status') FROM 'RssAnon:\s*(\d+)')::int / 1024;"""
+        self.assertLess(int(self.start(PASSWORD).exec("psql", "-qtA", stdin=script)), 10)
+
+    def test_the_numeric_user_has_the_name_groups_and_home_of_postgres(self) -> None:
+        said = self.launch(command=["sleep", "600"]).sh("echo $(id -un) $(id -u) $(id -G) $HOME")
+        self.assertEqual(said, "postgres 70 70 /var/lib/postgresql")
