@@ -74,7 +74,10 @@ class Team:
         for task in self.due:
             if task["kind"] == "resolve":
                 self.put_right(who)
-                self.world.run(who, "git add packages && git checkout -q --theirs trust/keys && git add trust/keys")
+                # A person's file stays if the other side has deleted it.
+                for path in re.findall(r" 3\t(.*)", self.world.run(who, "git ls-files --unmerged trust/keys")):
+                    self.world.run(who, f"git checkout -q --theirs {path}")
+                self.world.run(who, "git add packages trust/keys")
                 return True
             if task["kind"] in ("replace", "step-back"):
                 self.write(who, LIB if LIB in task["packages"] else WEB)
