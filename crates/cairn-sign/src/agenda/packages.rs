@@ -181,6 +181,7 @@ impl Package<'_> {
         tally.votes.retain(|vote| gate.accepts_twins(vote.said.twins));
         let reasons = tally.too_few(&trust.policy, self.subject.name.group());
         needs.extend(self.opinions(&verdict.tally));
+        needs.extend(self.surplus_proposals(&verdict.tally));
         needs.extend(self.votes(&reasons, &tally));
         needs.extend(self.podman_votes(&soon, &tally));
         needs
@@ -244,6 +245,20 @@ impl Package<'_> {
             need(Duty::Review, "reviews", reviewers, reviews),
         ];
         needs.into_iter().filter(|need| need.missing > 0).collect()
+    }
+
+    /// People who propose the same definition in separate clones can leave nobody to review it.
+    fn surplus_proposals(&self, tally: &Tally) -> Option<Need> {
+        let group = self.judge.trust.policy.group(self.subject.name.group());
+        let has_surplus = tally.maintainers.len() > group.maintainers as usize;
+        let lacks_review = tally.reviewers.len() < group.reviewers as usize;
+        let mut barred = self.active(Role::Reviewer);
+        barred.retain(|person| tally.maintainers.contains(person));
+        if !has_surplus || !lacks_review || barred.is_empty() {
+            return None;
+        }
+        let text = "a new comment in the definition, if all available reviewers have proposed it";
+        Some(need(Duty::Replace, text, barred, 1))
     }
 
     fn votes(&self, reasons: &[Reason], tally: &Tally) -> Option<Need> {

@@ -70,7 +70,7 @@ fn signatures(root: &Path, path: &str, document: &[u8]) -> usize {
 /// A task if the tree lacks the snapshot that this machine verified last.
 pub fn lost_snapshot(workspace: &Workspace, judge: &Judge) -> Result<Option<Task>> {
     let Some(seen) = workspace.state()?.read()?.snapshot else { return Ok(None) };
-    if judge.last_complete().is_some_and(|last| last.number >= seen.number) {
+    if judge.last_complete().is_some_and(|last| last.number >= seen.number) && !rests_on_memory(judge) {
         return Ok(None);
     }
     let (root, directory) = (workspace.root()?, format!("snapshots/{}", seen.number));
@@ -88,13 +88,34 @@ pub fn lost_snapshot(workspace: &Workspace, judge: &Judge) -> Result<Option<Task
     Ok(Some(Task { command, ..Task::new(Duty::Recover, text) }))
 }
 
+/// Whether the last snapshot is complete only with signatures that were learned from a site. The next command will
+/// not have them.
+fn rests_on_memory(judge: &Judge) -> bool {
+    let complete = |judge: &Judge| judge.recent.iter().find(|one| one.is_complete).map(|one| one.seen.number);
+    match &judge.trust.evidence {
+        Evidence::Completed(tree, learned) if !learned.files.is_empty() => {
+            let alone = Judge::open(tree, Some(judge.trust.known), None, judge.now);
+            alone.is_ok_and(|alone| complete(&alone) < complete(judge))
+        }
+        _ => false,
+    }
+}
+
 /// The command that brings `trust/` back to the root that this machine accepted last.
 pub fn restore_trust(workspace: &Workspace) -> Option<String> {
     let known = workspace.state().ok()?.read().ok()?.root?;
     let root = workspace.root().ok()?;
     let commit = signing_commits(root, &root_directory(known.version)).into_iter().next()?;
-    differs(root, &commit, "ADM", "trust")
-        .then(|| at_top(root, format!("git restore --source={commit} -- trust")))
+    if !differs(root, &commit, "ADM", "trust") {
+        return None;
+    }
+    let mut command = format!("git restore --source={commit} -- trust");
+    // git restore leaves uncommitted files, and half of a refused root would stop every command.
+    let next = root_directory(known.version + 1);
+    if Git::Clone(root).text(&["ls-files", "--others", "--", &next]).is_ok_and(|names| !names.is_empty()) {
+        command += &format!(" && git clean -fdq -- {next}");
+    }
+    Some(at_top(root, command))
 }
 
 /// A task if so many people were deleted from `trust/keys` that no next root can be signed.
