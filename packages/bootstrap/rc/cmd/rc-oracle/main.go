@@ -19,7 +19,7 @@ const usage = `Usage:
   tools/rc/progress programs                           run our own programs on glibc and musl
   tools/rc/progress run-pass [OPTIONS] [PATTERN]       run the run-pass tests that have not run yet
   tools/rc/progress library [OPTIONS] [PATTERN]        run the tests of core and alloc that have not run yet
-  tools/rc/model [OPTIONS] [CRATES]                    build crates with a binary rustc; by default, all
+  tools/rc/model [CRATES]                              build crates with a binary rustc; by default, all
   tools/rc/progress first                              build the first rustc with rc, and print its version
   tools/rc/progress std RUSTC                          build the unpatched standard library
   tools/rc/progress cargo RUSTC                        build that library and cargo
@@ -60,7 +60,6 @@ type options struct {
 	causes, examples, context int
 	edition                   int
 	musl, optimize, report    bool
-	optLevel                  string
 	selection                 suite.Selection
 }
 
@@ -74,7 +73,6 @@ func (o *options) flags() *flag.FlagSet {
 	flags.IntVar(&o.examples, "examples", 2, "show this `number` of examples for each cause")
 	flags.IntVar(&o.context, "context", 0, "show this `number` of rows around a difference in types")
 	flags.IntVar(&o.edition, "edition", 2024, "the edition of a file, as a `year`")
-	flags.StringVar(&o.optLevel, "opt-level", "0", "the model's `level` of optimization")
 	flags.BoolVar(&o.musl, "musl", false, "run tests on musl")
 	flags.BoolVar(&o.optimize, "O", false, "compile tests and macros with rc -O")
 	flags.BoolVar(&o.report, "report", false, "run no test, but show the stored failures")

@@ -12,7 +12,7 @@ func (w *workspace) buildModel(list, _ string) error {
 	if err != nil {
 		return err
 	}
-	w.builder.Keep, w.builder.OptLevel = false, w.optLevel
+	w.builder.Keep, w.builder.Optimize = false, true
 	for _, spec := range specs {
 		path, err := w.builder.Build(spec)
 		if err != nil {

@@ -55,9 +55,7 @@ func (w *workspace) open() (err error) {
 	if err != nil {
 		return err
 	}
-	w.builder = &model.Builder{
-		Rustc: "rustc", Source: w.path("src"), Output: w.path("model"), OptLevel: "0", Table: table, Keep: true,
-	}
+	w.builder = &model.Builder{Rustc: "rustc", Source: w.path("src"), Output: w.path("model"), Table: table, Keep: true}
 	w.session, err = driver.New(options)
 	return err
 }

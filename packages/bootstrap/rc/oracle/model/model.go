@@ -30,12 +30,18 @@ const backend = "rustc_codegen_llvm"
 // libgcc has what our compiler_builtins lacks.
 var linkOptions = []string{"-Clink-arg=-fuse-ld=lld", "-Clink-arg=-lgcc"}
 
+// inlining does about as much as rc -O. It takes little more than half the time of all the passes of -Copt-level=1.
+var inlining = []string{
+	"-Copt-level=1", "-Cno-prepopulate-passes", "-Cpasses=cgscc(inline,function(sroa,early-cse,simplifycfg)),globaldce",
+	"-Cllvm-args=-fast-isel -inline-threshold=50 -inlinehint-threshold=150",
+}
+
 // Builder compiles crates, each after its dependencies, and only if something has changed.
 type Builder struct {
 	Rustc    string
 	Source   string // The patched source.
 	Output   string
-	OptLevel string
+	Optimize bool
 	Table    []*crates.Spec
 	Keep     bool // Existing libraries are used even if their source has changed.
 	results  map[unit]error
@@ -128,8 +134,8 @@ func (b *Builder) compile(u unit) error {
 	r.Arguments = append(r.Arguments, "--emit=link="+r.Output, "--out-dir="+filepath.Dir(r.Output), "-Ccodegen-units=1")
 	if slices.Contains(b.Standard(), u.Spec) { // Its generic code is then inlined once, and not compiled for each use.
 		r.Arguments = append(r.Arguments, "-Copt-level=2")
-	} else if !u.host {
-		r.Arguments = append(r.Arguments, "-Copt-level="+b.OptLevel)
+	} else if b.Optimize && !u.host && u.Kind == "lib" {
+		r.Arguments = append(r.Arguments, inlining...)
 	}
 	if u.Kind == "bin" {
 		r.Arguments = append(r.Arguments, linkOptions...)
