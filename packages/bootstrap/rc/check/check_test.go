@@ -26,6 +26,8 @@ const declarations = `
 	impl Name for S {}
 	impl S { fn name(&self) -> u16 { 2 } fn change(&mut self) {} }
 	struct Smart<T>(T);
+	impl<T: Send> Smart<(T,)> { fn name(&self) {} }
+	impl<T> Name for (T,) {}
 	impl<T> Deref for Smart<T> { type Target = T; fn deref(&self) -> &T { &self.0 } }
 	impl<T> DerefMut for Smart<T> { fn deref_mut(&mut self) -> &mut T { &mut self.0 } }
 `
@@ -69,6 +71,10 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"a sized variable unsizes", `let mut x; loop { let _: &dyn Name = &x; x = S { a: 1 }; }`, "S"},
 	{"earlier branches are coerced again", `let x = if true { &[1u8] } else { any::<&[u8]>() };`, "&[u8]"},
 	{"different functions become pointers", `let x = [one, || 2];`, "[fn() -> u8; 2]"},
+	{"a method can need Send", `let x = Smart((1u8,)).name();`, "()"},
+	{"a parameter is not Send", `fn f<T>(t: T) { let x = Smart((t,)).name(); }`, "u8"},
+	{"unless a bound says so", `fn f<T: Send>(t: T) { let x = Smart((t,)).name(); }`, "()"},
+	{"Send is not hidden", `fn f(p: *const S) -> impl Sized { move || p } let x = Smart((f(any()),)).name();`, "u8"},
 	{"closures come last", `fn f<T>(_: impl Fn(T) -> u8, _: T) {} f(|x| x.a, S { a: 1 });`, "S"},
 	{"dyn gives a closure its signature", `let _: &dyn Fn(S) -> u8 = &|x| x.a;`, "S"},
 	{"so do its supertraits", `trait F: Fn(S) -> u8 {} impl<T: Fn(S) -> u8> F for T {} let _: &dyn F = &|x| x.a;`, "S"},

@@ -17,8 +17,9 @@ import (
 
 // Impl is an impl of a trait.
 type Impl struct {
-	Def  *defs.Def
-	Args types.Args // The trait's, with Self first.
+	Def      *defs.Def
+	Args     types.Args // The trait's, with Self first.
+	Negative bool       // Such an impl is indexed only for an auto trait.
 }
 
 type crateIndex struct {
@@ -73,11 +74,12 @@ func (t *Table) crateIndex(crate *defs.Crate) *crateIndex {
 			if def.Kind != defs.Impl || def.Attrs.Has("rustc_reservation_impl") {
 				continue
 			}
-			if written := itemKind(def).(*syntax.ImplItem); !written.Negative {
-				var trait *defs.Def
-				if written.Trait != nil {
-					trait = t.Scope(def, nil).trait(written.Trait)
-				}
+			var trait *defs.Def
+			written := itemKind(def).(*syntax.ImplItem)
+			if written.Trait != nil {
+				trait = t.Scope(def, nil).trait(written.Trait)
+			}
+			if !written.Negative || types.IsAutoTrait(trait) {
 				index.byTrait[trait] = append(index.byTrait[trait], def)
 			}
 		}
@@ -96,7 +98,7 @@ func (t *Table) traitIndex(trait *defs.Def) *traitIndex {
 		index.crates++
 		err := syntax.Catch(func() {
 			for _, def := range t.crateIndex(crate).byTrait[trait] {
-				index.add(&Impl{def, t.ImplTrait(def).Args})
+				index.add(&Impl{def, t.ImplTrait(def).Args, itemKind(def).(*syntax.ImplItem).Negative})
 			}
 		})
 		if err = cmp.Or(t.crateIndex(crate).failure, err); err != nil {
@@ -137,6 +139,15 @@ func (t *Table) Impls(goal types.Predicate, from *defs.Crate) (impls []*Impl) {
 		}
 	}
 	return impls
+}
+
+// HasImplForHead reports whether a trait has an impl for all types, or for any that differs from self only in its
+// arguments.
+func (t *Table) HasImplForHead(trait *defs.Def, self *types.Type) bool {
+	index := t.traitIndex(trait)
+	return index.blanket != nil || slices.ContainsFunc(index.byHead[head(self)], func(impl *Impl) bool {
+		return len(impl.Args[0].Args) == len(self.Args)
+	})
 }
 
 // mentions reports whether a type names anything from a crate. By the orphan rule, a goal without variables must do

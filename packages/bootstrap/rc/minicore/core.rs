@@ -50,7 +50,9 @@ pub mod marker {
     #[lang = "phantom_data"] pub struct PhantomData<T: ?Sized>;
     #[lang = "discriminant_kind"] pub trait DiscriminantKind { type Discriminant; }
     #[lang = "freeze"] pub unsafe auto trait Freeze {}
+    impl<T: ?Sized> !Freeze for crate::cell::UnsafeCell<T> {}
     pub unsafe auto trait Send {}
+    impl<T: ?Sized> !Send for *const T {}
     pub unsafe auto trait Sync {}
 }
 

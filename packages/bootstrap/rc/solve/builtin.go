@@ -14,16 +14,12 @@ func (s *Solver) sized(t *types.Type) types.Predicate {
 	return types.Implements(s.Items.Lang("sized"), t)
 }
 
-// obvious reports whether a trait goal holds without selection. In a valid program, auto traits always do.
-// The exception is Freeze, on which the library specializes.
+// obvious reports whether a trait goal holds without selection.
 func (in *Infer) obvious(goal types.Predicate) bool {
-	switch goal.Def.Lang {
-	case "sized":
+	if goal.Def.Lang == "sized" {
 		return in.Solver.sizedCondition(in.Shallow(goal.Self())) == nil
-	case "freeze":
-		return !in.Env.reveal && in.Shallow(goal.Self()).Kind != types.Param
 	}
-	return types.IsAutoTrait(goal.Def)
+	return in.probes == 0 && types.IsAutoTrait(goal.Def)
 }
 
 // sizedCondition returns the part of a type that decides whether it is sized, or nil if it always is.
@@ -72,11 +68,6 @@ func (in *Infer) hasBuiltin(goal types.Predicate) answer {
 		return answerOf(in.isCallable(self, callTraits[goal.Def.Lang]))
 	case "unsize":
 		return in.mayUnsize(self, goal.Args[1])
-	case "freeze":
-		if self.Has(types.HasVar) {
-			return maybe
-		}
-		return answerOf(in.Solver.IsFreeze(in.Env, self) && in.Solver.Items.Impls(goal, nil) == nil)
 	case "tuple_trait":
 		return answerOf(self.Kind == types.Tuple)
 	case "fn_ptr_trait":

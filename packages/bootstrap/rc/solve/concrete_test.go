@@ -43,14 +43,30 @@ func TestCallsReachTheMostSpecificImpl(t *testing.T) {
 	}
 }
 
-func TestAChoiceThatRestsOnWhatIsErasedIsRefused(t *testing.T) {
-	for impls, want := range map[string]string{
-		"impl<T> A for T {} impl<T: Copy + Send> A for T {}":  "specializing on an auto trait is not supported",
-		"impl A for fn(&u8) {} impl A for fn(&'static u8) {}": "no single impl proves `fn(&u8): A`",
+func TestAChoiceThatRestsOnLifetimesIsRefused(t *testing.T) {
+	s, self, find := loadType(t, "trait A { fn f() {} } impl A for fn(&u8) {} impl A for fn(&'static u8) {}", "fn(&u8)")
+	err := syntax.Catch(func() { s.Resolve(find("f"), types.Args{self}) })
+	if err == nil || err.Message != "no single impl proves `fn(&u8): A`" {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestAnImplForSendTypesServesNoOthers(t *testing.T) {
+	const source = `trait Through {} impl<T: ?Sized + Send> Through for T {}
+		trait A { fn f(); }
+		impl<T: ?Sized> A for T { default fn f() {} }
+		impl<T: ?Sized + Through> A for T { fn f() {} }
+		struct List<T>(Option<Own<List<T>>>, T);
+		struct Own<T>(*const T); unsafe impl<T: Send> Send for Own<T> {}
+		struct Only<T>(T); unsafe impl Send for Only<u8> {}`
+	for self, want := range map[string]bool{
+		"List<u8>": true, "Only<u8>": true, "fn(*const u8)": true, "dyn Sync + Send": true,
+		"List<*const u8>": false, "Only<i8>": false, "core::marker::PhantomData<*const u8>": false, "dyn Sync": false,
 	} {
-		s, self, find := loadType(t, "trait A { fn f() {} } "+impls, "fn(&u8)")
-		if err := syntax.Catch(func() { s.Resolve(find("f"), types.Args{self}) }); err == nil || err.Message != want {
-			t.Errorf("%s: got %v, want %s", impls, err, want)
+		s, subject, find := loadType(t, source, self)
+		got := s.Resolve(find("A").Children[0], types.Args{subject}).Def
+		if (got.String() == "test::{impl#2}::f") != want {
+			t.Errorf("%s: got %s", self, got)
 		}
 	}
 }

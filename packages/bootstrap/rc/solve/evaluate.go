@@ -39,7 +39,7 @@ func (in *Infer) evaluateAfter(begin func() answer) (result answer) {
 // evaluate decides a normalized trait goal.
 func (in *Infer) evaluate(goal types.Predicate) answer {
 	switch {
-	case in.obvious(goal):
+	case in.obvious(goal) && !types.IsAutoTrait(goal.Def):
 		return yes
 	case in.Shallow(goal.Self()).Kind == types.Var:
 		return maybe
@@ -49,6 +49,9 @@ func (in *Infer) evaluate(goal types.Predicate) answer {
 
 func (s *Solver) evaluate(q query) answer {
 	return compute(s, s.answers, q, evaluating, func(q query) answer {
+		if types.IsAutoTrait(q.goal.Def) {
+			return s.evaluateAuto(q)
+		}
 		chosen := s.choose(q)
 		switch {
 		case chosen.source == noCandidate:

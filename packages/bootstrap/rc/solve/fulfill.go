@@ -178,6 +178,8 @@ func (in *Infer) process(kind obligationKind, p types.Predicate) answer {
 		return answerOf(in.Unify(value, p.Equals))
 	case in.obvious(p):
 		return yes
+	case types.IsAutoTrait(p.Def):
+		return in.evaluate(p)
 	}
 	goal := p.Key()
 	if !goal.Has(types.HasVar) && !(goal.Has(types.HasOpaque) && goal.Any(in.mayDefine)) {

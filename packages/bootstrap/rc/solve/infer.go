@@ -23,6 +23,7 @@ type Infer struct {
 	bound      types.Args // The variables that have been bound, in order.
 	pending    []Obligation
 	firstNew   int // The first obligation that belongs to the innermost snapshot.
+	probes     int // How many calls of Probe are open.
 	settled    snapshot
 	done       map[*types.Type]*types.Type // Goals whose obligations are registered, and the values of projections.
 	doneOrder  types.Args
@@ -136,7 +137,11 @@ func (in *Infer) Try(attempt func() bool) bool {
 }
 
 // Probe runs work, and then undoes it as Try does.
-func (in *Infer) Probe(work func()) { in.Try(func() bool { work(); return false }) }
+func (in *Infer) Probe(work func()) {
+	in.probes++
+	in.Try(func() bool { work(); return false })
+	in.probes--
+}
 
 // would reports whether an attempt succeeds, and undoes it.
 func (in *Infer) would(attempt func() bool) (ok bool) {

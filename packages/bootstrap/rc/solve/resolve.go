@@ -108,30 +108,19 @@ func (s *Solver) specializes(specific, general *items.Impl) bool {
 	result, known := s.specializing[key]
 	if !known {
 		result = s.covers(general, specific) && (items.IsDefault(general.Def) || !s.covers(specific, general))
-		if result && s.countAutoBounds(specific) > s.countAutoBounds(general) {
-			syntax.Fail(specific.Def, "specializing on an auto trait is not supported")
-		}
 		s.specializing[key] = result
 	}
 	return result
-}
-
-// countAutoBounds counts the bounds of an impl that the solver takes for granted.
-func (s *Solver) countAutoBounds(impl *items.Impl) (count int) {
-	for _, p := range s.Items.Predicates(impl.Def) {
-		if types.IsAutoTrait(p.Def) && p.Def.Lang != "freeze" {
-			count++
-		}
-	}
-	return count
 }
 
 // covers reports whether the general impl applies wherever the specific one does.
 func (s *Solver) covers(general, specific *items.Impl) bool {
 	goal := s.Items.ImplTrait(specific.Def)
 	in := s.start(query{env: s.Env(specific.Def), goal: goal.Key()})
-	return in.confirm(goal.Map(in.normalize), candidate{source: fromImpl, impl: general}) == yes &&
-		in.SolveNew() && len(in.pending) == 0
+	return in.would(func() bool {
+		return in.confirm(goal.Map(in.normalize), candidate{source: fromImpl, impl: general}) == yes &&
+			in.SolveNew() && len(in.pending) == 0
+	})
 }
 
 // PredicatesHold reports whether a definition can be used with these concrete arguments.
