@@ -219,6 +219,9 @@ func (l *lexer) word() string {
 			rest = rest[:i]
 			break
 		}
+		if char >= utf8.RuneSelf && !unicode.Is(alwaysNormal, char) {
+			Fail(l.since(l.at), "the character %U in an identifier is not supported", char)
+		}
 	}
 	l.at += len(rest)
 	return rest

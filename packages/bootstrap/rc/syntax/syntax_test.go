@@ -66,6 +66,7 @@ func TestBadSyntaxIsReportedWithItsPosition(t *testing.T) {
 		"a +":     "a.rs:1:3: expected an expression, but nothing follows",
 		"(a]":     "a.rs:1:2: the delimiters that follow are not balanced",
 		`"a\`:     "a.rs:1:1: the literal has no end",
+		"e\u0301": "a.rs:1:1: the character U+0301 in an identifier is not supported",
 		"/* a":    "a.rs:1:1: the comment has no end",
 		`"\q"`:    "a.rs:1:1: unknown escape `\\q`",
 	} {
