@@ -8,10 +8,11 @@ import (
 	"rc/expand"
 )
 
-// targetOptions leaves out every target feature, and reliable f16 and f128, so that crates choose their portable code.
+// targetOptions leaves out reliable f16 and f128, so that the library chooses its portable code.
 const targetOptions = `unix panic="abort" fmt_debug="full" relocation_model="pic" target_abi="" target_arch="x86_64"
 	target_endian="little" target_family="unix" target_object_format="elf" target_os="linux" target_pointer_width="64"
-	target_thread_local target_vendor="unknown"`
+	target_thread_local target_vendor="unknown"
+	target_feature="fxsr" target_feature="sse" target_feature="sse2" target_feature="x87"`
 
 func (spec *Spec) config(libc string) *expand.Config {
 	options := append(strings.Fields(targetOptions), "target_env="+libc)

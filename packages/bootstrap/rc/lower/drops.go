@@ -44,7 +44,7 @@ func (b *builder) maintainFlags(paths []*movePath) {
 				b.Emit(stmt)
 			} else if path := b.pathOf(n.place); path != nil && n.kind == initialized {
 				b.setFlags(paths[path.index:path.end], trueValue)
-			} else if path != nil && n.kind != narrowed {
+			} else if path != nil && (n.kind == moved || n.kind == dropped) {
 				b.setFlags(paths[path.index:path.end], falseValue)
 			}
 		}

@@ -110,6 +110,11 @@ func (b *builder) bindLeaves(matched *outcome, guard *thir.Expr) {
 		if guard != nil {
 			b.swapBindings(values)
 			b.condition(guard, target{block: leaf.resume, depth: len(b.scopes) - 1})
+			for _, bound := range leaf.bindings {
+				if bound.Mode == thir.ByMutRef { // The guard may have tested the variant since.
+					b.noteBorrowed(bound.place)
+				}
+			}
 			b.swapBindings(values)
 		}
 		for _, bound := range values {

@@ -13,7 +13,6 @@ import (
 type movePath struct {
 	place      *mir.Place
 	parts      []*movePath
-	borrowed   bool       // Of a local: it may be written through a pointer.
 	index, end int        // Its number in preorder, and the number after those of its parts.
 	flag       *mir.Place // Whether it holds a value at run time, if any drop must ask.
 }
@@ -32,11 +31,18 @@ const (
 	moved
 	dropped  // Whatever the place holds is to be dropped here.
 	narrowed // The place is an enum that has one of the possible variants.
+	borrowed // The place may be written through a pointer, so its enums can have any variant again.
 )
 
 func (b *builder) noteInitialized(place *mir.Place) {
 	if b.roots[place.Local] != nil {
 		b.Emit(&note{kind: initialized, place: place})
+	}
+}
+
+func (b *builder) noteBorrowed(place *mir.Place) {
+	if b.roots[place.Local] != nil {
+		b.Emit(&note{kind: borrowed, place: place})
 	}
 }
 
@@ -138,9 +144,13 @@ func (b *builder) apply(s state, stmt mir.Stmt) {
 	case path == nil:
 	case n.kind == initialized:
 		s.set(path, mayBeFull)
-	case n.kind != narrowed:
+	case n.kind == moved, n.kind == dropped:
 		s.set(path, mayBeEmpty)
-	case !b.roots[n.place.Local].borrowed: // Otherwise the variant can change without a note.
+	case n.kind == borrowed: // As in rustc, what a raw pointer writes after a later match can leak.
+		for i := path.index; i < path.end; i++ {
+			s[i] |= mayBeFull
+		}
+	case n.kind == narrowed:
 		for _, part := range path.parts {
 			if !n.possible(part.lastStep().Variant) {
 				s.set(part, 0)

@@ -124,8 +124,8 @@ func (b *builder) borrow(k *thir.Borrow) mir.Rvalue {
 }
 
 func (b *builder) address(place *mir.Place, writable bool) mir.Rvalue {
-	if root := b.roots[place.Local]; root != nil && writable {
-		root.borrowed = true
+	if writable {
+		b.noteBorrowed(place)
 	}
 	return &mir.Address{Place: place}
 }

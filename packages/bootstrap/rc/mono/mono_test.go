@@ -49,6 +49,15 @@ func TestTypesThatDifferOnlyInLifetimesNeverShareATypeId(t *testing.T) {
 	}
 }
 
+func TestATypeNameThatDependsOnLifetimesIsRefused(t *testing.T) {
+	for written, refused := range map[string]bool{"Option<fn(&u8)>": true, "dyn Fn(&u8)": true, "&fn(u8)": false} {
+		p, find := load(t, "type X = "+written+";")
+		if failure := driver.Guard(func() { p.TypeName(find("X")) }); (failure != nil) != refused {
+			t.Errorf("%s: got %v", written, failure)
+		}
+	}
+}
+
 func TestAConstructorIsNotNamedLikeItsStruct(t *testing.T) {
 	p, find := load(t, "struct S(u8);")
 	if got := p.TypeName(types.NewFnDef(find("S").Def, nil)); got != "test::S::{{constructor}}" {

@@ -13,6 +13,11 @@ import (
 
 // TypeName returns a type's name with full paths.
 func (p *Program) TypeName(t *types.Type) string {
+	// rustc writes `&'_ T` if a function pointer or trait object binds the lifetime, and otherwise `&T`.
+	isReference := func(part *types.Type) bool { return part.Kind == types.Ref }
+	if (t.Kind == types.FnPtr || t.Kind == types.Dyn) && t.Any(isReference) {
+		syntax.Fail(syntax.Span{}, "the name of `%s` depends on lifetimes, which is not supported", t)
+	}
 	switch t.Kind {
 	case types.Adt, types.Foreign:
 		return p.pathName(t.Def, t.Args)

@@ -67,6 +67,18 @@ fn a_variant_that_changes_through_a_reference_is_dropped(log: Log) {
     log.note(2);
 }
 
+// Logs 21
+fn a_variant_that_changes_after_a_guard_is_dropped(log: Log) {
+    fn fill(slot: &mut Option<Loud>, loud: Loud) { *slot = Some(loud) }
+    let mut slot = None;
+    match slot {
+        ref mut empty if let None = slot => fill(empty, log.loud(1)),
+        Some(_a) => {}
+        None => {}
+    }
+    log.note(2);
+}
+
 // Logs 6752341
 fn an_array_keeps_the_elements_that_are_not_bound(log: Log) {
     let array = [log.loud(1), log.loud(2), log.loud(3), log.loud(4), log.loud(5)];
