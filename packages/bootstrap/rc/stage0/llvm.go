@@ -11,9 +11,6 @@ import (
 	"rc/rule"
 )
 
-// Compiler is the ID of rustc's own program in crates.tsv.
-const Compiler = "rustc_main"
-
 // LLVMFiles compiles the wrapper into libllvm-wrapper.a. It returns the files to link into rustc, and the directory in
 // which the loader finds LLVM's library and those that it needs.
 func LLVMFiles(source, output string) (files []string, libraries string, _ error) {

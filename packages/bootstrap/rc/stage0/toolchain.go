@@ -1,4 +1,4 @@
-// Package stage0 turns a bare rustc into the toolchain from which x.py starts. It has that rustc compile the unpatched
+// Package stage0 builds the toolchain from which x.py starts. rc compiles a bare rustc, and that compiles the unpatched
 // standard library and cargo, as std.tsv and cargo.tsv list them. An interrupted build continues where it stopped.
 //
 //	bin/rustc                  runs the given rustc with this directory as its sysroot
@@ -56,6 +56,9 @@ func (t *Toolchain) BuildStd(table []*crates.Spec) (int, error) {
 // BuildCargo compiles cargo after BuildStd, without optimization, and returns how many of its crates are built.
 func (t *Toolchain) BuildCargo(table []*crates.Spec) (int, error) {
 	std, _ := filepath.Glob(filepath.Join(t.Libraries(), "*.rlib"))
+	if std == nil {
+		return 0, fmt.Errorf("%s has no libraries; build std first", t.Libraries())
+	}
 	if err := t.buildStubs(); err != nil {
 		return 0, err
 	}

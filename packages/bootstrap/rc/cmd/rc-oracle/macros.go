@@ -12,15 +12,16 @@ import (
 
 	"rc/oracle/macros"
 	"rc/oracle/tally"
+	"rc/stage0"
 )
 
 func (w *workspace) compareMacros(list, _ string) error {
-	theirs, err := w.builder.Build(w.builder.Find(macroServer))
+	theirs, err := w.builder.Build(w.builder.Find(stage0.MacroServer))
 	if err != nil {
 		return err
 	}
-	ours := w.path("objects", macroServer)
-	if _, err := filter(nil, w.rc("build", "-o", ours, macroServer)...); err != nil {
+	ours := w.path("objects", stage0.MacroServer)
+	if _, err := filter(nil, w.rc("build", "-o", ours, stage0.MacroServer)...); err != nil {
 		return err
 	}
 	requests, err := w.macroRequests(theirs, cmp.Or(list, "all"))

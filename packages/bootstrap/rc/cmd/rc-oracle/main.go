@@ -22,7 +22,8 @@ const usage = `Usage:
   tools/rc/model [CRATES]                              build crates with a binary rustc; by default, all
   tools/rc/progress first                              build the first rustc with rc, and print its version
   tools/rc/progress std RUSTC                          build the unpatched standard library
-  tools/rc/progress cargo RUSTC                        build that library and cargo
+  tools/rc/progress cargo RUSTC                        build that library and cargo, and run a small project with them
+  tools/rc/progress stage1 RUSTC                       do the same, and then run x.py's stage 1
   tools/rc/compare hello                               compare the first rustc's hello world with the model's
   tools/rc/compare ir [OPTIONS] [PATTERN]              compare their LLVM IR for the run-pass tests not yet compared
   tools/rc/compare libraries                           build the standard library with both, and compare it
@@ -51,6 +52,7 @@ var commands = map[string]struct {
 	"first":      {(*workspace).buildFirst, 0, 0},
 	"std":        {(*workspace).buildStd, 1, 1},
 	"cargo":      {(*workspace).buildCargo, 1, 1},
+	"stage1":     {(*workspace).buildStage1, 1, 1},
 	"hello":      {(*workspace).compareHello, 0, 0},
 	"ir":         {(*workspace).compareIR, 0, 1},
 	"libraries":  {(*workspace).compareStd, 0, 0},

@@ -8,8 +8,10 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"rc/oracle/model"
 	"rc/oracle/output"
 	"rc/oracle/suite"
+	"rc/stage0"
 )
 
 // compilers returns the two compilers, which both use Debian's standard library.
@@ -61,10 +63,7 @@ func (w *workspace) compareIR(pattern, _ string) error {
 func (w *workspace) compareStd(_, _ string) error {
 	var directories []string
 	for _, name := range []string{"first", "model"} {
-		toolchain, err := w.toolchain(name)
-		if err != nil {
-			return err
-		}
+		toolchain := stage0.Toolchain{Output: w.path("stage0", name), Target: model.Target}
 		if err := w.buildStd(name, ""); err != nil {
 			return err
 		}

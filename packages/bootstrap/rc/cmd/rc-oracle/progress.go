@@ -42,6 +42,7 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"1 crates of the model", "model", "crates", "model"},
 	{"  crates of std that it builds", "std", "model", "progress std model"},
 	{"  crates of cargo that it builds", "cargo", "model", "progress cargo model"},
+	{"  that toolchain runs a project", "project", "model", "progress cargo model"},
 	{"2 items that expand as in rustc", "expansion", "*", "compare expansion all"},
 	{"2 signatures that resolve", "signatures", "*", "progress signatures all"},
 	{"3 bodies of core, alloc and std that agree", "types", "core,alloc,std", "compare types core,alloc,std"},
@@ -56,6 +57,8 @@ var steps = []struct{ title, measure, subjects, command string }{
 	{"  libraries of std that equal the model's", "first", "std", "compare libraries"},
 	{"9 crates of std that the first rustc builds", "std", "first", "progress std first"},
 	{"  crates of cargo that it builds", "cargo", "first", "progress cargo first"},
+	{"  that toolchain runs a project", "project", "first", "progress cargo first"},
+	{"  x.py finishes stage 1 with it", "stage1", "first", "progress stage1 first"},
 }
 
 func (w *workspace) progress(_, _ string) error {

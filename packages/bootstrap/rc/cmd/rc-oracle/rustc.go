@@ -3,17 +3,13 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"runtime"
 
-	"rc/crates"
-	"rc/oracle/model"
 	"rc/stage0"
 )
 
@@ -52,66 +48,62 @@ func (w *workspace) recordOutcome(measure, subject string, err error) error {
 	return errors.Join(err, w.record(measure, subject, outcome))
 }
 
+// stage0 returns a command line for the program that a package runs.
+func (w *workspace) stage0(arguments ...string) []string {
+	return append([]string{sibling("rc-stage0"), "-module", w.module, "-cache", w.path("objects")}, arguments...)
+}
+
 func (w *workspace) buildFirst(_, _ string) error {
-	if _, err := w.builder.Build(w.builder.Find(macroServer)); err != nil {
-		return err
-	}
-	files, libraries, err := stage0.LLVMFiles(w.path("src"), w.path("model/lib"))
-	if err != nil {
-		return err
-	}
-	w.optimize = true
-	program := w.path("stage0", stage0.Compiler)
-	command := w.rc("build", "-o", program+".new", "-traps", filepath.Join(w.module, "traps.txt"))
-	for _, argument := range append(files, "-lstdc++", "-lgcc_s", "--disable-new-dtags", "--rpath="+libraries) {
-		command = append(command, "-link", argument)
-	}
-	if err = runVisibly(append(command, stage0.Compiler)...); err == nil {
-		err = cmp.Or(replaceIfChanged(program, program+".new"), runVisibly(program, "-vV"))
+	err := runVisibly(w.stage0("rustc", w.path("src"), w.path("stage0"))...)
+	if err == nil {
+		err = runVisibly(w.path("stage0", stage0.Compiler), "-vV")
 	}
 	return w.recordOutcome("first", "version", err)
 }
 
-// replaceIfChanged keeps the date of an unchanged compiler, so that what it has built stays current.
-func replaceIfChanged(path, replacement string) error {
-	before, _ := os.ReadFile(path)
-	if after, err := os.ReadFile(replacement); err == nil && bytes.Equal(before, after) {
-		return os.Remove(replacement)
-	}
-	return os.Rename(replacement, path)
-}
-
-func (w *workspace) toolchain(name string) (*stage0.Toolchain, error) {
+// buildPart builds std or cargo, and records the number of its crates.
+func (w *workspace) buildPart(part, name string) error {
 	rustc, err := w.rustc(name)
-	return &stage0.Toolchain{
-		Rustc: rustc, Source: w.path("upstream"), Output: w.path("stage0", name),
-		Target: model.Target, Jobs: runtime.GOMAXPROCS(0),
-	}, err
-}
-
-// buildPart builds the crates of stage0/PART.tsv, and records their number.
-func (w *workspace) buildPart(part, name string, build func(*stage0.Toolchain, []*crates.Spec) (int, error)) error {
-	toolchain, findErr := w.toolchain(name)
-	table, readErr := crates.ReadTable(filepath.Join(w.module, "stage0", part+".tsv"))
-	if err := errors.Join(findErr, readErr); err != nil {
+	if err != nil {
 		return err
 	}
-	built, err := build(toolchain, table)
-	result := count{passed: built, total: len(table)}
+	var result count
+	printed, err := filter(nil, w.stage0("-rustc", rustc, part, w.path("upstream"), w.path("stage0", name))...)
+	if _, scanErr := fmt.Sscanf(string(printed), "%d of %d", &result.passed, &result.total); scanErr != nil {
+		return cmp.Or(err, scanErr)
+	}
 	fmt.Printf("crates of %s: %s\n", part, result)
 	return errors.Join(err, w.record(part, name, result))
 }
 
-func (w *workspace) buildStd(name, _ string) error {
-	return w.buildPart("std", name, (*stage0.Toolchain).BuildStd)
-}
+func (w *workspace) buildStd(name, _ string) error { return w.buildPart("std", name) }
 
 func (w *workspace) buildCargo(name, _ string) error {
-	if err := w.buildStd(name, ""); err != nil {
+	for _, part := range []string{"std", "cargo"} {
+		if err := w.buildPart(part, name); err != nil {
+			return err
+		}
+	}
+	return w.recordOutcome("project", name, w.runProject(name))
+}
+
+// runProject tries a toolchain on a copy of oracle/testdata/project.
+func (w *workspace) runProject(name string) error {
+	scratch, err := os.MkdirTemp("", "rc-project-")
+	if err != nil {
 		return err
 	}
-	if err := w.buildPart("cargo", name, (*stage0.Toolchain).BuildCargo); err != nil {
+	defer os.RemoveAll(scratch)
+	if err := os.CopyFS(scratch, os.DirFS(filepath.Join(w.module, "oracle/testdata/project"))); err != nil {
 		return err
 	}
-	return runVisibly(w.path("stage0", name, "bin/cargo"), "--version")
+	return w.runWithToolchain(name, scratch, "cargo", "run", "--release", "--quiet")
+}
+
+// runWithToolchain runs a command without the user's settings for Rust. Its first words may set variables.
+func (w *workspace) runWithToolchain(name, directory string, words ...string) error {
+	return runVisibly(append([]string{
+		"env", "--ignore-environment", "--chdir=" + directory, "HOME=" + w.path("stage0", name, "build"),
+		"PATH=" + w.path("stage0", name, "bin") + ":/usr/bin:/bin", "CARGO_NET_OFFLINE=true",
+	}, words...)...)
 }

@@ -4,7 +4,7 @@
 //	oracle/    its dumps
 //	results/   counts, logs of tests, and the full reports
 //	objects/   rc's cache
-//	stage0/    the first rustc, and a toolchain for each compiler that has built std
+//	stage0/    the first rustc, and for each compiler its toolchain and x.py's tree
 
 package main
 
@@ -25,6 +25,7 @@ import (
 	"rc/driver"
 	"rc/oracle/model"
 	"rc/oracle/tally"
+	"rc/stage0"
 	"rc/syntax"
 )
 
@@ -49,7 +50,7 @@ func (w *workspace) open() (err error) {
 	}
 	options := driver.Options{
 		Source: ".", Crates: filepath.Join(w.module, "crates.tsv"),
-		MacroServer: []string{w.path("model", macroServer)},
+		MacroServer: []string{w.path("model", stage0.MacroServer)},
 	}
 	table, err := crates.ReadTable(options.Crates)
 	if err != nil {
@@ -60,18 +61,17 @@ func (w *workspace) open() (err error) {
 	return err
 }
 
-// macroServer is the ID of the program that runs procedural macros.
-const macroServer = "macro_server"
-
 func (w *workspace) path(parts ...string) string {
 	return filepath.Join(w.directory, filepath.Join(parts...))
 }
 
-// rc returns a command line for the compiler, which is beside this program.
+// sibling returns the path of a program that is beside this one.
+func sibling(name string) string { return filepath.Join(filepath.Dir(os.Args[0]), name) }
+
+// rc returns a command line for the compiler.
 func (w *workspace) rc(verb string, arguments ...string) []string {
 	return append([]string{
-		filepath.Join(filepath.Dir(os.Args[0]), "rc"), verb,
-		"-crates", w.session.Crates, "-cache", w.path("objects"),
+		sibling("rc"), verb, "-crates", w.session.Crates, "-cache", w.path("objects"),
 		fmt.Sprint("-musl=", w.musl), fmt.Sprint("-O=", w.optimize),
 	}, arguments...)
 }
@@ -108,7 +108,7 @@ func fileCrate(path, kind string, edition syntax.Edition) *crates.Spec {
 
 // load has rc read and expand a crate. For a crate that may call procedural macros, it builds their server first.
 func (w *workspace) load(spec *crates.Spec) (*defs.Crate, error) {
-	server := w.builder.Find(macroServer)
+	server := w.builder.Find(stage0.MacroServer)
 	switch index := slices.Index(w.builder.Table, spec); {
 	case index < 0:
 		return w.session.Loader.LoadProgram(spec)
