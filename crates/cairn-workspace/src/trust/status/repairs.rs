@@ -10,7 +10,7 @@ use cairn_packaging::review::history::History;
 use cairn_sign::agenda::{Agenda, Duty, Task};
 use cairn_sign::policy::Proposal;
 use cairn_sign::reviews::Release;
-use cairn_trust::directory::{Evidence, SETS, root_directory};
+use cairn_trust::directory::{Evidence, KnownRoot, SETS, read_root, root_directory};
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::gate::Gate;
 use cairn_trust::inputs;
@@ -62,9 +62,13 @@ fn signatures(root: &Path, path: &str, document: &[u8]) -> usize {
     let (evidence, (directory, _)) = (Evidence::tree(root), path.rsplit_once('/').unwrap_or_default());
     let names = evidence.signature_names(directory).unwrap_or_default();
     let files = names.iter().filter_map(|name| evidence.read(&format!("{directory}/{name}"), MAX_FILE).ok());
-    // gpg may split a long document into packets, but the beginning has its expiry to the second.
-    let head = &document[..document.len().min(400)];
+    let head = head(document);
     files.filter(|file| !head.is_empty() && file.windows(head.len()).any(|part| part == head)).count()
+}
+
+/// gpg may split a long root document into packets, but the beginning has its expiry to the second.
+fn head(document: &[u8]) -> &[u8] {
+    &document[..document.len().min(400)]
 }
 
 /// A task if the tree lacks the snapshot that this machine verified last.
@@ -75,8 +79,9 @@ pub fn lost_snapshot(workspace: &Workspace, judge: &Judge) -> Result<Option<Task
     }
     let (root, directory) = (workspace.root()?, format!("snapshots/{}", seen.number));
     // Whoever deleted it may have put other signatures in its place since.
-    let commit =
-        signing_commits(root, &directory).into_iter().find(|commit| differs(root, commit, "DM", &directory));
+    let commit = signing_commits(root, &directory, "A")
+        .into_iter()
+        .find(|commit| differs(root, commit, "DM", &directory));
     let command = commit.map(|commit| {
         // Files in the other two are named by their contents, so nothing newer is overwritten.
         let mut paths = vec![directory.as_str(), inputs::DIRECTORY, SETS];
@@ -105,17 +110,40 @@ fn rests_on_memory(judge: &Judge) -> bool {
 pub fn restore_trust(workspace: &Workspace) -> Option<String> {
     let known = workspace.state().ok()?.read().ok()?.root?;
     let root = workspace.root().ok()?;
-    let commit = signing_commits(root, &root_directory(known.version)).into_iter().next()?;
+    let commit = commit_of_root(root, known)?;
     if !differs(root, &commit, "ADM", "trust") {
         return None;
     }
-    let mut command = format!("git restore --source={commit} -- trust");
-    // git restore leaves uncommitted files, and half of a refused root would stop every command.
-    let next = root_directory(known.version + 1);
-    if Git::Clone(root).text(&["ls-files", "--others", "--", &next]).is_ok_and(|names| !names.is_empty()) {
-        command += &format!(" && git clean -fdq -- {next}");
-    }
+    let (restore, next) = (format!("git restore --source={commit}"), root_directory(known.version + 1));
+    let is_overwritten =
+        read_root(&Evidence::tree(root), known.version).is_ok_and(|(_, found)| found != known.digest);
+    let uncommitted = Git::Clone(root).text(&["ls-files", "--others", "--", &next]).unwrap_or_default();
+    let command = if is_overwritten {
+        // Somebody proposed a change before they knew that this root was complete. It becomes the next root.
+        format!("{restore} -- trust/root")
+    } else if uncommitted.is_empty() {
+        format!("{restore} -- trust")
+    } else {
+        // Half of a refused root would stop every command. git cleans only directories that its index lacks.
+        format!("{restore} --staged --worktree -- trust && git clean -fdq -- {next}")
+    };
     Some(at_top(root, command))
+}
+
+/// The newest of the commits in which this very root has the most signature files.
+fn commit_of_root(root: &Path, known: KnownRoot) -> Option<String> {
+    let (git, directory) = (Git::Clone(root), root_directory(known.version));
+    let with_count = |commit: String| {
+        let document = git.run(&["cat-file", "blob", &format!("{commit}:./{directory}/root.json")]).ok()?;
+        if Digest::of(&document) != known.digest {
+            return None;
+        }
+        let head = String::from_utf8_lossy(head(&document));
+        let files = git.text(&["grep", "-alF", "-e", &head, &commit, "--", &directory]).unwrap_or_default();
+        Some((files.lines().count(), commit))
+    };
+    let commits = signing_commits(root, &directory, "AM").into_iter().rev().filter_map(with_count);
+    commits.max_by_key(|(count, _)| *count).map(|(_, commit)| commit)
 }
 
 /// A task if so many people were deleted from `trust/keys` that no next root can be signed.
@@ -133,10 +161,11 @@ pub fn refusing_a_root(workspace: &Workspace) -> Option<String> {
     restore_trust(workspace).map(|command| format!("To refuse the change to trust/ instead: {command}"))
 }
 
-/// The commits that added a signature to a directory, newest first.
-fn signing_commits(root: &Path, directory: &str) -> Vec<String> {
+/// The commits that added (A) or modified (M) a signature in a directory, as `kinds` selects, newest first.
+fn signing_commits(root: &Path, directory: &str, kinds: &str) -> Vec<String> {
     let signatures = format!("{directory}/*.sig");
-    let log = ["log", "--full-history", "--no-renames", "--diff-filter=A", "--format=%H", "--", &signatures];
+    let log =
+        ["log", "--full-history", "--no-renames", "--diff-filter", kinds, "--format=%H", "--", &signatures];
     Git::Clone(root).text(&log).unwrap_or_default().lines().map(str::to_owned).collect()
 }
 
