@@ -1,4 +1,4 @@
-"""One history for each kind of dishonest party."""
+"""One history for each kind of dishonest party, and some that have found dead ends."""
 
 import unittest
 
@@ -14,3 +14,9 @@ class Histories(unittest.TestCase):
 
     def test_one_site_cannot_decide_what_users_run(self) -> None:
         histories.play(7)
+
+    def test_refusing_an_uncommitted_root_leaves_a_working_clone(self) -> None:
+        histories.play(297)
+
+    def test_a_root_in_force_is_restored_after_a_late_proposal_overwrites_it(self) -> None:
+        histories.play(427)

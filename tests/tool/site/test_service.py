@@ -1,4 +1,4 @@
-"""Users stay served after a snapshot that was completed too early, and after damage to a site's tags."""
+"""Users stay served after an early snapshot, surplus proposals, and damage to a site's tags."""
 
 import json
 import os
@@ -51,6 +51,13 @@ class Service(unittest.TestCase):
         self.assertFalse(self.is_told_to_publish())
         world.dispute(BASE)
         self.assertTrue(self.is_told_to_publish())
+
+    def test_status_has_a_way_out_when_every_reviewer_has_proposed(self) -> None:
+        self.world.define(TOP, "2")
+        self.world.cairn("ada", "build", "--update")
+        for who, has_advice in ("ada", False), ("bob", True), ("dan", True):
+            self.world.cairn(who, "sign", "--propose", TOP)
+            self.assertEqual("a new comment" in str(self.status(who)["due"]), has_advice)
 
     def test_status_finds_a_moved_or_deleted_tag_and_publishing_repairs_it(self) -> None:
         manifests, live = World.site / "v2" / TOP / "manifests", f"--from=http://{HOST}"

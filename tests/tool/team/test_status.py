@@ -46,6 +46,15 @@ class Status(unittest.TestCase):
         self.assertNotIn("publish", kinds(json.loads(team.run("bob", "cairn status --json --offline"))))
         self.assertEqual(team.status()["next"]["ada"][0], f"cairn publish {SITE}")
 
+    def test_a_deleted_snapshot_is_restored_even_if_the_site_still_has_it(self) -> None:
+        team = Team()
+        team.turn("ada", "cairn withdraw --as ada docs")
+        team.turn("bob", "cairn sign --as bob --snapshot")
+        team.publish()
+        team.turn("eve", "rm -r snapshots/2")
+        team.pull("ada")
+        self.assertRegex(team.status()["next"]["ada"][0], "^git restore .* snapshots/2")
+
     def test_people_are_asked_to_renew_a_machine_s_key(self) -> None:
         team = Team()
         add = "cairn key add ci --role machine --ssh ../ci.pub --not-after $(date -d '30 days' +%F)"
