@@ -218,6 +218,13 @@ impl Package<'_> {
         }
         let objectors: Vec<&str> =
             open.iter().map(|one| one.person.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
+        // One signer can tie an image to another definition, whose honest votes then count against it. Settling that
+        // would overrule a whole quorum.
+        let quorum = trust.policy.group(self.subject.name.group()).reproducers as usize;
+        if question.definition != self.subject.definition && objectors.len() >= quorum.max(2) {
+            let text = "a fix that changes the image, which is disputed under another definition";
+            return need(Duty::Replace, text, self.active(Role::Maintainer), 1);
+        }
         if roots.iter().any(|root| !objectors.contains(&root.as_str())) {
             roots.retain(|root| !objectors.contains(&root.as_str()));
         }
