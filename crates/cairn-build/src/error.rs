@@ -13,7 +13,7 @@ use cairn_core::plan::ImageRef;
 use cairn_core::platform::Platform;
 use cairn_core::store;
 use cairn_core::tree::Name;
-use cairn_sandbox::{Refusal, Status};
+use cairn_sandbox::{Status, Violation};
 
 use crate::sources::SourceError;
 use crate::{chain, copy, layer, times, users};
@@ -272,7 +272,7 @@ pub struct StepFailure {
 #[allow(missing_docs, reason = "the messages say it")]
 pub enum Cause {
     #[error("{}{}", ended(.status, .refusal.as_ref()), if *.full_disk { FULL_NOTE } else { "" })]
-    Command { status: Status, refusal: Option<Refusal>, full_disk: bool },
+    Command { status: Status, refusal: Option<Violation>, full_disk: bool },
     #[error("it has not run here")]
     NotRun,
     #[error("the image would have more than {0} layers, which is Docker's limit")]
@@ -303,7 +303,7 @@ impl From<copy::upper::WriteError> for Cause {
     }
 }
 
-fn ended(status: &Status, refusal: Option<&Refusal>) -> String {
+fn ended(status: &Status, refusal: Option<&Violation>) -> String {
     let verb = if matches!(status, Status::Signal(_)) { "was" } else { "ended with" };
     match refusal {
         None => format!("the command {verb} {status}"),
@@ -324,7 +324,7 @@ impl StepFailure {
                 None => command("doctor    # says what this machine lacks"),
             },
             cause if is_full(cause) => command(FULL),
-            Cause::Command { refusal: Some(Refusal::Network(_)), .. }
+            Cause::Command { refusal: Some(Violation::Network(_)), .. }
                 if package.group() == cairn_core::tree::application::GROUP =>
             {
                 advice(

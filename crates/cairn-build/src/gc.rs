@@ -8,7 +8,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
 use cairn_core::platform::Platform;
 use cairn_core::report::Report;
-use cairn_core::store::{Freed, Kept, Store};
+use cairn_core::store::{Freed, GcRoots, Store};
 use cairn_core::text::visible;
 use cairn_core::tree::application;
 use cairn_core::tree::{Name, StatCache, Tree};
@@ -20,7 +20,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 /// For how long the work of a tree is kept that cannot be read just now.
 const ABSENT_DAYS: u32 = 30;
 
-pub struct Policy {
+pub struct Retention {
     pub dry_run: bool,
     /// Also keep what was used in so many days.
     pub keep_days: Option<u32>,
@@ -29,13 +29,13 @@ pub struct Policy {
 }
 
 /// Removes what no tree needs. `engine` is that of the tree at `own`, and must hold the only handles of the store.
-pub fn collect(mut engine: Engine, own: &Path, policy: &Policy, report: &dyn Report) -> Result<Freed> {
+pub fn collect(mut engine: Engine, own: &Path, policy: &Retention, report: &dyn Report) -> Result<Freed> {
     engine.progress = Arc::new(Silent);
     let store = engine.store.clone();
     let waiting = || report.note("Waiting until no other cairn uses the store");
     store.exclude(waiting).map_err(doing("lock the store"))?;
     let memory = store.home().join("stat");
-    let mut kept = Kept::default();
+    let mut kept = GcRoots::default();
     report.note("Looking for what the package trees need");
     let mut all_known = keep(&engine, &mut kept, report)?;
     let platform = engine.tree.platform;
@@ -99,7 +99,7 @@ fn keep_other_platforms(
     root: &Path,
     done: Platform,
     store: &Arc<Store>,
-    kept: &mut Kept,
+    kept: &mut GcRoots,
     report: &dyn Report,
 ) -> Result<bool> {
     let is_used = |platform: &Platform| {
@@ -130,7 +130,7 @@ fn other(root: &Path, platform: Platform, store: &Arc<Store>) -> Result<Engine> 
 }
 
 /// Adds what the tree of `engine` needs; gives whether all of its definitions could be read.
-fn keep(engine: &Engine, kept: &mut Kept, report: &dyn Report) -> Result<bool> {
+fn keep(engine: &Engine, kept: &mut GcRoots, report: &dyn Report) -> Result<bool> {
     kept.roots.extend(engine.roots().map_err(|error| Failure::from(&error))?);
     let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
     kept.logs.extend(names.map(|name| engine.tree.platform.variant_of(name).flat()));
@@ -153,7 +153,7 @@ fn keep(engine: &Engine, kept: &mut Kept, report: &dyn Report) -> Result<bool> {
 }
 
 /// Adds all sources, and every image of a package that is not among `readable`, however old.
-fn keep_unreadable(store: &Store, readable: &[Name], kept: &mut Kept) -> Result<()> {
+fn keep_unreadable(store: &Store, readable: &[Name], kept: &mut GcRoots) -> Result<()> {
     kept.roots.extend(roots_except(store, readable).map_err(|error| Failure::from(&error))?);
     kept.all_sources = true;
     Ok(())

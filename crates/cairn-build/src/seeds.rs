@@ -71,13 +71,13 @@ pub fn lines(tree: &Tree, targets: &[tree::Name]) -> Result<BTreeMap<tree::Name,
 }
 
 /// What lies below an image, itself included.
-pub struct Below {
+pub struct Ancestry {
     pub found: Vec<Opaque>,
     /// Each with its number of sources.
     pub definitions: BTreeMap<tree::Name, usize>,
 }
 
-impl Below {
+impl Ancestry {
     /// For an arm64 image: adds what lies below its amd64 inputs, and the emulator.
     pub fn add_cross(&mut self, tree: &Tree, amd64: &Tree) -> Result<()> {
         let inputs: Vec<_> =
@@ -97,14 +97,14 @@ impl Below {
     }
 
     /// Adds what lies below one of its pins.
-    pub fn add(&mut self, mut other: Below) {
+    pub fn add(&mut self, mut other: Ancestry) {
         other.found.retain(|new| self.found.iter().all(|known| known.place != new.place));
         self.found.extend(other.found);
         self.definitions.extend(other.definitions);
     }
 }
 
-pub fn below(tree: &Tree, target: &tree::Name) -> Result<Below> {
+pub fn below(tree: &Tree, target: &tree::Name) -> Result<Ancestry> {
     let order = graph::order(tree, std::slice::from_ref(target))
         .map_err(doing(format!("order what {target} needs")))?;
     let mut found = Vec::new();
@@ -113,7 +113,7 @@ pub fn below(tree: &Tree, target: &tree::Name) -> Result<Below> {
     }
     let definitions =
         order.iter().map(|node| (node.name.clone(), tree.packages[&node.name].needs.sources.len())).collect();
-    Ok(Below { found, definitions })
+    Ok(Ancestry { found, definitions })
 }
 
 /// What one package adds.

@@ -50,7 +50,7 @@ use crate::digest::Digest;
 use crate::tar;
 
 pub use blob::BlobWriter;
-pub use gc::{Freed, Kept};
+pub use gc::{Freed, GcRoots};
 pub use lock::{Guard, Lock};
 pub use remove::remove_all;
 pub use tree::TempDir;

@@ -26,7 +26,7 @@ pub use version::{compare, original, stable_release, upstream};
 
 /// One version of a source or binary package, in one index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Listed {
+pub struct IndexEntry {
     pub name: String,
     /// With epoch and revision.
     pub version: String,
@@ -47,7 +47,7 @@ pub struct File {
     pub signature: Option<Digest>,
 }
 
-impl Listed {
+impl IndexEntry {
     /// The version as its authors write it.
     pub fn release(&self) -> &str {
         original(upstream(&self.version))
@@ -110,7 +110,7 @@ pub fn family(name: &str) -> &str {
 #[derive(Debug, Default)]
 pub struct SourceIndex {
     /// The newest first.
-    pub packages: Vec<Listed>,
+    pub packages: Vec<IndexEntry>,
     /// The suites whose index could not be refreshed, or has expired.
     pub outdated: BTreeSet<String>,
 }
@@ -136,7 +136,7 @@ impl SourceIndex {
             Failure::failed(format!("apt has no index of Debian's source packages ({why})")).hint(hint)
         })?;
         let families: BTreeSet<&str> = query.sources.iter().map(|name| family(name)).collect();
-        let read = |list: &lists::List| -> Result<Vec<Listed>> {
+        let read = |list: &lists::List| -> Result<Vec<IndexEntry>> {
             let text = apt::run(apt::HELPER, &["cat-file", &list.file.to_string_lossy()])
                 .map_err(doing("read Debian's index"))?;
             let is_wanted = |name| {
@@ -155,13 +155,13 @@ impl SourceIndex {
     }
 
     /// Every version of a source package, the newest first.
-    pub fn sources(&self, name: &str) -> Vec<&Listed> {
+    pub fn sources(&self, name: &str) -> Vec<&IndexEntry> {
         self.packages.iter().filter(|package| !package.is_binary && package.name == name).collect()
     }
 
     /// The date and path of the latest index that lists a file.
     pub fn listing(&self, digest: &Digest) -> Option<(u64, String)> {
-        let listing = |package: &Listed| {
+        let listing = |package: &IndexEntry| {
             Some((package.date, package.path(package.files.iter().find(|file| file.digest == *digest)?)))
         };
         self.packages.iter().filter_map(listing).max()
@@ -173,7 +173,7 @@ fn field<'a>(paragraph: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// `None` if it says too little, or has characters that must not reach a definition.
-fn paragraph(text: &str, date: u64) -> Option<Listed> {
+fn paragraph(text: &str, date: u64) -> Option<IndexEntry> {
     let plain = |text: &str| {
         text.bytes().all(|c| c.is_ascii_alphanumeric() || b"+-._~:/".contains(&c)).then(|| text.to_owned())
     };
@@ -202,7 +202,7 @@ fn paragraph(text: &str, date: u64) -> Option<Listed> {
             )
         }
     };
-    Some(Listed {
+    Some(IndexEntry {
         name: plain(field(text, "Package")?)?,
         version: plain(field(text, "Version")?)?,
         directory: plain(directory)?,

@@ -6,7 +6,7 @@ use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 
 use crate::file_type::Kind;
 use crate::opaque_list::Line;
-use crate::scan::Found;
+use crate::scan::BinaryFile;
 
 /// Files of one directory that are neither deleted nor listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,11 +33,11 @@ pub struct Review {
 /// # Errors
 ///
 /// A pattern of `removed` that means nothing.
-pub fn review(found: &[Found], removed: &[String], listed: &[Line]) -> Result<Review, BadPattern> {
+pub fn review(found: &[BinaryFile], removed: &[String], listed: &[Line]) -> Result<Review, BadPattern> {
     let removed = Patterns::new(removed)?;
     let mut review = Review::default();
     let mut used = BTreeSet::new();
-    let mut open: BTreeMap<&str, Vec<&Found>> = BTreeMap::new();
+    let mut open: BTreeMap<&str, Vec<&BinaryFile>> = BTreeMap::new();
     for one in found {
         if !one.kind.is_opaque() {
             review.data += 1;
@@ -61,7 +61,7 @@ fn directory(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(directory, _)| directory)
 }
 
-fn unexplained(directory: &str, files: &[&Found]) -> Unexplained {
+fn unexplained(directory: &str, files: &[&BinaryFile]) -> Unexplained {
     if let [one] = files {
         let what = format!("{}, {} bytes", one.kind.describe(), one.bytes);
         return Unexplained { path: one.path.clone(), what };
@@ -82,7 +82,7 @@ mod tests {
 
     #[test]
     fn everything_is_deleted_or_listed_or_said() {
-        let file = |path: &str, kind| Found { path: path.to_owned(), kind, bytes: 7 };
+        let file = |path: &str, kind| BinaryFile { path: path.to_owned(), kind, bytes: 7 };
         let found = [
             file("a.o", Kind::Program("ELF")),
             file("doc/logo.png", Kind::Data("PNG")),

@@ -21,7 +21,7 @@ pub const INSIDE: char = '!';
 
 /// A file that is no text.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Found {
+pub struct BinaryFile {
     /// In the archive, without the directory that all its files are in.
     pub path: String,
     /// What it is.
@@ -30,7 +30,7 @@ pub struct Found {
     pub bytes: u64,
 }
 
-impl Found {
+impl BinaryFile {
     /// The paths it can be spoken of with: its own, and if it is in an archive inside,
     /// that of the archive and its own there.
     pub fn names(&self) -> impl Iterator<Item = &str> {
@@ -46,7 +46,7 @@ impl Found {
 ///
 /// An archive that is damaged or too large. An archive inside it that is so is just
 /// something nobody can read.
-pub fn scan(mut source: impl Read, limits: Limits) -> Result<Vec<Found>, Error> {
+pub fn scan(mut source: impl Read, limits: Limits) -> Result<Vec<BinaryFile>, Error> {
     let head = archive::head(&mut source)?;
     if !archive::is_archive(&head) {
         return Ok(file("", &head, &mut source)?);
@@ -59,11 +59,11 @@ pub fn scan(mut source: impl Read, limits: Limits) -> Result<Vec<Found>, Error> 
 }
 
 /// What looks at one file.
-type OnLook<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> io::Result<Vec<Found>>;
+type OnLook<'a> = &'a mut dyn FnMut(&str, &mut dyn Read) -> io::Result<Vec<BinaryFile>>;
 
 /// Looks at every file of an archive with `one`; gives what it found, sorted and without
 /// the common directory, and whether the archive was read to its end.
-fn files(source: impl Read, limits: Limits, one: OnLook<'_>) -> (Vec<Found>, Result<(), Error>) {
+fn files(source: impl Read, limits: Limits, one: OnLook<'_>) -> (Vec<BinaryFile>, Result<(), Error>) {
     let mut found = Vec::new();
     let mut root = Root::default();
     let result = archive::walk(source, limits, &mut |path, content| {
@@ -72,13 +72,13 @@ fn files(source: impl Read, limits: Limits, one: OnLook<'_>) -> (Vec<Found>, Res
         Ok(())
     });
     let prefix = root.prefix();
-    found.iter_mut().for_each(|one: &mut Found| drop(one.path.drain(..prefix)));
+    found.iter_mut().for_each(|one: &mut BinaryFile| drop(one.path.drain(..prefix)));
     found.sort();
     (found, result)
 }
 
 /// What there is to say about one file, and of the files in it if it is an archive.
-fn look(path: &str, content: &mut dyn Read, left: &mut u64) -> io::Result<Vec<Found>> {
+fn look(path: &str, content: &mut dyn Read, left: &mut u64) -> io::Result<Vec<BinaryFile>> {
     let head = archive::head(content)?;
     if !archive::is_archive(&head) {
         return file(path, &head, content);
@@ -99,13 +99,13 @@ fn look(path: &str, content: &mut dyn Read, left: &mut u64) -> io::Result<Vec<Fo
     if result.is_err() {
         // Damaged on purpose, maybe: it is told as a whole.
         let bytes = io::copy(&mut whole, &mut io::sink())?;
-        found.push(Found { path: path.to_owned(), kind: look.kind(path), bytes });
+        found.push(BinaryFile { path: path.to_owned(), kind: look.kind(path), bytes });
     }
     Ok(found)
 }
 
 /// One file, looked at and not into.
-fn file(path: &str, head: &[u8], content: &mut dyn Read) -> io::Result<Vec<Found>> {
+fn file(path: &str, head: &[u8], content: &mut dyn Read) -> io::Result<Vec<BinaryFile>> {
     let mut look = Look::default();
     look.at(head);
     let mut buffer = vec![0; 64 << 10];
@@ -117,7 +117,7 @@ fn file(path: &str, head: &[u8], content: &mut dyn Read) -> io::Result<Vec<Found
         look.at(&buffer[..read]);
     }
     let kind = look.kind(path);
-    let found = Found { path: path.to_owned(), kind, bytes: look.bytes() };
+    let found = BinaryFile { path: path.to_owned(), kind, bytes: look.bytes() };
     Ok(if kind == Kind::Text { Vec::new() } else { vec![found] })
 }
 
@@ -144,8 +144,8 @@ impl Root {
 }
 
 /// The list as text.
-pub fn encode(found: &[Found]) -> String {
-    let line = |found: &Found| {
+pub fn encode(found: &[BinaryFile]) -> String {
+    let line = |found: &BinaryFile| {
         let (kind, what) = match found.kind {
             Kind::Text => ("text", ""),
             Kind::Data(what) => ("data", what),
@@ -160,7 +160,7 @@ pub fn encode(found: &[Found]) -> String {
 }
 
 /// Reads it back; `None` if it is no such list.
-pub fn decode(text: &str) -> Option<Vec<Found>> {
+pub fn decode(text: &str) -> Option<Vec<BinaryFile>> {
     let line = |line: &str| {
         let mut fields = line.splitn(4, '\t');
         let (kind, what) = (fields.next()?, fields.next()?);
@@ -173,7 +173,7 @@ pub fn decode(text: &str) -> Option<Vec<Found>> {
             _ => return None,
         };
         let bytes = fields.next()?.parse().ok()?;
-        Some(Found { path: fields.next()?.to_owned(), kind, bytes })
+        Some(BinaryFile { path: fields.next()?.to_owned(), kind, bytes })
     };
     text.lines().map(line).collect()
 }

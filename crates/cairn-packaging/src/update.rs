@@ -33,7 +33,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Package, RECIPE};
-use cairn_fetch::index::Listed;
+use cairn_fetch::index::IndexEntry;
 use patches::Patches;
 use std::path::Path;
 use upstream::Upstream;
@@ -43,7 +43,7 @@ use upstream::Upstream;
 struct Release {
     version: String,
     /// Debian's upload of it. Without one, the version is replaced in the URL.
-    debian: Option<Listed>,
+    debian: Option<IndexEntry>,
     /// The name and hash of its file, as far as the registry says.
     file: Option<String>,
     checksum: Option<Digest>,
@@ -54,7 +54,7 @@ impl Release {
         Release { version: version.to_owned(), debian: None, file: None, checksum: None }
     }
 
-    fn listed(package: &Listed) -> Release {
+    fn listed(package: &IndexEntry) -> Release {
         Release { debian: Some(package.clone()), ..Release::plain(package.release()) }
     }
 }

@@ -31,16 +31,16 @@ pub struct Ended {
     pub text: String,
 }
 
-pub struct Failure {
+pub struct JobError {
     pub what: String,
     /// The server has lost or damaged a file.
     pub damaged: bool,
 }
 
-impl From<Status> for Failure {
-    fn from(status: Status) -> Failure {
+impl From<Status> for JobError {
+    fn from(status: Status) -> JobError {
         let what = if status.message().is_empty() { status.code().description() } else { status.message() };
-        Failure { what: what.to_owned(), damaged: false }
+        JobError { what: what.to_owned(), damaged: false }
     }
 }
 
@@ -49,7 +49,7 @@ pub async fn run(
     connection: &Connection,
     job: &Job,
     named: &(dyn Fn(&str) + Sync),
-) -> Result<Ended, Failure> {
+) -> Result<Ended, JobError> {
     let (root, mut blobs) = inputs::root(&job.inputs);
     let platform = api::Platform {
         properties: connection
@@ -73,7 +73,7 @@ pub async fn run(
     let digest = action.digest.clone();
     blobs.extend([command, action]);
     let (mut before, mut again) = (job.operation.clone(), job.no_cache);
-    let mut last = Failure { what: String::new(), damaged: false };
+    let mut last = JobError { what: String::new(), damaged: false };
     for _ in 0..TRIES {
         if before.is_none() {
             storage::upload(connection, &blobs).await?;
@@ -85,14 +85,14 @@ pub async fn run(
                     "the build timed out ({}): allow more with --remote-timeout SECONDS",
                     status.message()
                 );
-                return Err(Failure { what, damaged: false });
+                return Err(JobError { what, damaged: false });
             }
             // Servers disagree on the code for a timeout that is longer than they allow.
             Ok(Err(status)) | Err(status)
                 if !is_transient(&status) && status.message().to_lowercase().contains("timeout") =>
             {
                 let what = format!("{}: set another limit with --remote-timeout SECONDS", status.message());
-                return Err(Failure { what, damaged: false });
+                return Err(JobError { what, damaged: false });
             }
             Ok(Err(status)) if is_transient(&status) || lacks_input(&status) => {
                 last = status.into();
@@ -114,13 +114,13 @@ pub async fn run(
         }
         if result.exit_code != 0 && is_program_damaged(connection, job).await? {
             let what = "the server's copy of the worker program is damaged".to_owned();
-            return Err(Failure { what, damaged: true });
+            return Err(JobError { what, damaged: true });
         }
         match fetch(connection, job, &result).await {
             // A command that fails says why, unless somebody ends it or its machine.
             Ok(text) if result.exit_code != 0 && text.trim().is_empty() => {
                 let what = format!("the command was killed, with exit status {}", result.exit_code);
-                last = Failure { what, damaged: false };
+                last = JobError { what, damaged: false };
                 again = true;
             }
             Ok(text) => return Ok(Ended { exit: result.exit_code, cached: response.cached_result, text }),
@@ -130,7 +130,7 @@ pub async fn run(
                     Lost::Damaged(hash) => format!("the server's storage has the wrong content for {hash}"),
                     Lost::Status(status) => format!("the server lost a result: {}", status.message()),
                 };
-                last = Failure { what, damaged: true };
+                last = JobError { what, damaged: true };
                 again = true;
             }
         }

@@ -11,7 +11,7 @@ pub struct Time {
 
 /// What goes into the caller's memory.
 #[derive(Debug)]
-pub struct Told {
+pub struct ClockReply {
     bytes: [u8; 16],
     length: usize,
 }
@@ -19,9 +19,9 @@ pub struct Told {
 impl Time {
     /// Two words (one for [`Clock::Seconds`]) of 4 bytes for a `narrow` caller, else of 8. A
     /// second that does not fit into 4 bytes is the last one that does.
-    pub fn tell(self, form: Clock, narrow: bool) -> Told {
+    pub fn tell(self, form: Clock, narrow: bool) -> ClockReply {
         let fraction = if form == Clock::Microseconds { self.nanoseconds / 1000 } else { self.nanoseconds };
-        let mut told = Told { bytes: [0; 16], length: 0 };
+        let mut told = ClockReply { bytes: [0; 16], length: 0 };
         told.push(self.seconds, narrow && form != Clock::WideNanoseconds);
         if form != Clock::Seconds {
             told.push(fraction, narrow && form != Clock::WideNanoseconds);
@@ -30,7 +30,7 @@ impl Time {
     }
 }
 
-impl Told {
+impl ClockReply {
     fn push(&mut self, value: i64, narrow: bool) {
         let size = if narrow { 4 } else { 8 };
         let value = if narrow { value.clamp(0, i64::from(i32::MAX)) } else { value };

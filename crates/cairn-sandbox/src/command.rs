@@ -17,7 +17,7 @@ use rustix::thread::{
 use crate::plan::Plan;
 use crate::program;
 use crate::root::directory;
-use crate::step::{At, Failure, Step};
+use crate::step::{AtStep, Step, StepError};
 use crate::sys;
 
 /// Docker's default capabilities less MKNOD, NET_RAW and AUDIT_WRITE: over files and the
@@ -75,18 +75,18 @@ pub extern "C" fn enter(argument: *mut c_void) -> c_int {
 }
 
 /// Returns only if something fails.
-fn become_command(handover: &Handover<'_>) -> Failure {
+fn become_command(handover: &Handover<'_>) -> StepError {
     let start = sys::borrow(handover.start);
     let started = prepare(handover)
         .and_then(|()| sys::pass_on(sys::borrow(handover.ready), program::REPORT).at(Step::Descriptors))
         .and_then(|()| Err(sys::execute(start, &handover.plan.argv, &handover.plan.env)).at(Step::First));
     match started {
         Err(failure) => failure,
-        Ok(()) => Failure { step: Step::First, index: 0, errno: Errno::NOSYS },
+        Ok(()) => StepError { step: Step::First, index: 0, errno: Errno::NOSYS },
     }
 }
 
-fn prepare(handover: &Handover<'_>) -> Result<(), Failure> {
+fn prepare(handover: &Handover<'_>) -> Result<(), StepError> {
     let plan = handover.plan;
     sys::close_all_but([handover.go, handover.ready, handover.start]).at(Step::Descriptors)?;
     rustix::io::read(sys::borrow(handover.go), &mut [0u8; 1]).at(Step::CommandMap)?;

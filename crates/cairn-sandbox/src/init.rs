@@ -21,8 +21,8 @@ use crate::plan::Plan;
 use crate::processes;
 use crate::report::Message;
 use crate::root;
-use crate::seccomp_notify::Answers;
-use crate::step::{At, Failure, Step};
+use crate::seccomp_notify::CallHandler;
+use crate::step::{AtStep, Step, StepError};
 use crate::sys;
 use crate::text::Text;
 
@@ -42,7 +42,7 @@ pub fn main(plan: &mut Plan) -> ! {
     sys::exit(0)
 }
 
-fn live(plan: &mut Plan) -> Result<(), Failure> {
+fn live(plan: &mut Plan) -> Result<(), StepError> {
     // An ignored SIGCHLD would lose how the command ends.
     sys::default_signals();
     end_with_parent(Signal::KILL, &plan.report).at(Step::Watch)?;
@@ -128,7 +128,7 @@ fn loopback() -> Result<(), Errno> {
     sys::net::bring_up(&socket, b"lo")
 }
 
-fn start(plan: &mut Plan, proc: OwnedFd, first: OwnedFd) -> Result<(), Failure> {
+fn start(plan: &mut Plan, proc: OwnedFd, first: OwnedFd) -> Result<(), StepError> {
     let signals = sys::signal_fd(CHILD_ENDED).at(Step::Start)?;
     let (go_out, go) = pipe_with(PipeFlags::CLOEXEC).at(Step::Start)?;
     let (ready, ready_in) =
@@ -190,7 +190,7 @@ enum Heard {
 impl Watch<'_> {
     /// Serve until no process is left, or none may be waited for any longer.
     fn until_all_ended(&self, trial_stack: &mut [u8]) {
-        let mut answers = Answers::new(self.plan, self.proc.as_fd());
+        let mut answers = CallHandler::new(self.plan, self.proc.as_fd());
         let mut ended: Option<i32> = None;
         let mut listener = Listener::Expected;
         let mut trials = Trials::new(self.plan);

@@ -54,11 +54,11 @@ mod work_dir;
 
 pub use error::Error;
 pub use network::resolver_files;
-pub use outcome::{Outcome, Refusal, Status};
+pub use outcome::{Outcome, Status, Violation};
 pub use parent::end_with_parent;
 pub use probe::{Check, probe, probe_emulation};
 pub use remedy::ANOTHER_DISK;
-pub use request::{Below, Conditions, Emulation, Limits, Mount, Request};
+pub use request::{Conditions, Emulation, Limits, LowerMetadata, Mount, Request};
 pub use run::run;
 pub use single_uid::leave_lone_root;
 pub use sys::heed_children;

@@ -11,7 +11,7 @@ pub struct Outcome {
     pub status: Status,
     /// What the sandbox refused, if anything. With a failing status it is the
     /// likely cause; a [fatal](Refusal::fatal) one fails the run whatever the status.
-    pub reason: Option<Refusal>,
+    pub reason: Option<Violation>,
     /// Rootless only: owners the command gave to symbolic links, by path inside
     /// (no leading `/`). Owners of files and directories are on the files themselves,
     /// in the attribute [`crate::OWNER_XATTR`].
@@ -23,7 +23,7 @@ pub struct Outcome {
 impl Outcome {
     /// Exit status 0, and nothing that spoils it.
     pub fn succeeded(&self) -> bool {
-        self.status == Status::Exit(0) && !self.reason.as_ref().is_some_and(Refusal::fatal)
+        self.status == Status::Exit(0) && !self.reason.as_ref().is_some_and(Violation::fatal)
     }
 }
 
@@ -52,7 +52,7 @@ impl fmt::Display for Status {
 
 /// Something the command tried that no build may do.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Refusal {
+pub enum Violation {
     /// It sent to an address outside, or looked up a name. The address as text.
     Network(String),
     /// It made a device node.
@@ -68,30 +68,30 @@ pub enum Refusal {
     Timeout(u64),
 }
 
-impl Refusal {
+impl Violation {
     /// Whether the run failed even if the command says it did not.
     pub fn fatal(&self) -> bool {
-        matches!(self, Refusal::LeftProcesses(_) | Refusal::ProcessLimit(_) | Refusal::Timeout(_))
+        matches!(self, Violation::LeftProcesses(_) | Violation::ProcessLimit(_) | Violation::Timeout(_))
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Refusal::Network(to) => {
+            Violation::Network(to) => {
                 write!(f, "it tried to reach {to}, and RUN has no network: fetch with ADD --checksum")
             }
-            Refusal::DeviceNode => {
+            Violation::DeviceNode => {
                 write!(f, "it tried to make a device node, which images may not contain")
             }
-            Refusal::SystemCall(name) => write!(f, "it called {name}, which RUN may not use"),
-            Refusal::LeftProcesses(names) => write!(
+            Violation::SystemCall(name) => write!(f, "it called {name}, which RUN may not use"),
+            Violation::LeftProcesses(names) => write!(
                 f,
                 "it left processes running: {}; wait for them or stop them before the RUN ends",
                 names.join(", ")
             ),
-            Refusal::ProcessLimit(limit) => write!(f, "it ran into the limit of {limit} processes"),
-            Refusal::Timeout(seconds) => write!(f, "it was stopped after {seconds} seconds"),
+            Violation::ProcessLimit(limit) => write!(f, "it ran into the limit of {limit} processes"),
+            Violation::Timeout(seconds) => write!(f, "it was stopped after {seconds} seconds"),
         }
     }
 }

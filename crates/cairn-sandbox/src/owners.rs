@@ -53,7 +53,7 @@ pub struct Change {
 
 /// A file as root's build would show it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Seen {
+pub struct ApparentFile {
     pub uid: u32,
     pub gid: u32,
     /// Setuid and setgid besides those on disk.
@@ -128,7 +128,7 @@ impl<'a> Owners<'a> {
             let path = openat(rustix::fs::CWD, path, OFlags::PATH | OFlags::NOFOLLOW, Mode::empty());
             let found = path.and_then(|file| Ok((fstat(&file)?, file)));
             let Ok((stat, file)) = found else { continue };
-            let Seen { uid, gid, .. } = owners.of(&file, &stat);
+            let ApparentFile { uid, gid, .. } = owners.of(&file, &stat);
             let _ = owners.notes.put(file, &stat, Note { uid, gid, special: stat.st_mode & SPECIAL });
         }
         owners
@@ -159,15 +159,15 @@ impl<'a> Owners<'a> {
     }
 
     /// As root's build would show an open file.
-    pub fn of(&self, file: &OwnedFd, stat: &Stat) -> Seen {
+    pub fn of(&self, file: &OwnedFd, stat: &Stat) -> ApparentFile {
         if !self.plan.rootless {
             let special =
                 self.notes.find(stat).or_else(|| self.written_to(stat)).map_or(0, |note| note.special);
-            return Seen { uid: stat.st_uid, gid: stat.st_gid, special };
+            return ApparentFile { uid: stat.st_uid, gid: stat.st_gid, special };
         }
         // Of the host, or of the kernel: root's there.
         if stat.st_uid != 0 {
-            return Seen { uid: 0, gid: 0, special: 0 };
+            return ApparentFile { uid: 0, gid: 0, special: 0 };
         }
         let note = self.notes.find(stat).or_else(|| self.written_to(stat));
         let special = note.map_or(0, |note| note.special);
@@ -176,7 +176,7 @@ impl<'a> Owners<'a> {
             false => note.map(|note| (note.uid, note.gid)).or_else(|| self.below(file)),
         };
         let (uid, gid) = known.unwrap_or_else(|| (self.plan.uid, self.inherited(file, stat)));
-        Seen { uid, gid, special }
+        ApparentFile { uid, gid, special }
     }
 
     /// What is noted of a program below that has been copied up by a write.

@@ -31,7 +31,7 @@ pub struct Request {
     /// The sandbox makes what it needs in it and leaves it empty.
     pub work: PathBuf,
     /// What the layers do not say by themselves if an ordinary user keeps them.
-    pub below: Below,
+    pub below: LowerMetadata,
     /// Program and arguments. A name without `/` is looked up in the `PATH` of `env`.
     pub argv: Vec<String>,
     /// The whole environment, in order. `SOURCE_DATE_EPOCH=0` is added if it is missing.
@@ -75,7 +75,7 @@ impl Request {
             lower: vec![lower],
             upper,
             work,
-            below: Below::default(),
+            below: LowerMetadata::default(),
             argv: Vec::new(),
             env: Vec::new(),
             cwd: "/".into(),
@@ -111,7 +111,7 @@ pub struct Emulation {
 
 /// Without root, or with emulation: what is known of the files in [`Request::lower`] besides the files.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Below {
+pub struct LowerMetadata {
     /// Owners of symbolic links by path, without leading `/`. Others are root's.
     pub links: BTreeMap<Vec<u8>, (u32, u32)>,
     /// Files with setuid or setgid, absolute: the kernel takes that away when an ordinary user
@@ -178,7 +178,7 @@ impl Mount {
     }
 }
 
-/// Ceilings. A run that reaches one fails with a [`crate::Refusal`] that names it.
+/// Ceilings. A run that reaches one fails with a [`crate::Violation`] that names it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Limits {
     /// Processes and threads at once.

@@ -41,7 +41,7 @@ use rustix::mount::{
 };
 
 use crate::plan::{MountPlan, Plan, What};
-use crate::step::{At, Failure, Step};
+use crate::step::{AtStep, Step, StepError};
 use crate::sys;
 use crate::text::Text;
 
@@ -86,7 +86,7 @@ const HIDDEN_DIRECTORIES: [&CStr; 7] = [c"acpi", c"asound", c"bus", c"driver", c
 
 /// Build it and make it `/`. Returns `/proc`, still writable by way of this descriptor, the first
 /// program, and the directory that takes what the command changes.
-pub fn enter(plan: &mut Plan) -> Result<[OwnedFd; 3], Failure> {
+pub fn enter(plan: &mut Plan) -> Result<[OwnedFd; 3], StepError> {
     let private = MountPropagationFlags::PRIVATE | MountPropagationFlags::REC;
     mount_change(c"/", private).at(Step::Propagation)?;
     let upper = by_descriptor(&plan.upper, plan.lower.len())?;
@@ -230,7 +230,7 @@ fn inside(root: &OwnedFd, path: &CStr, flags: OFlags) -> Result<OwnedFd, Errno> 
 
 /// The same `/proc`, attached nowhere and so never sealed: where init must write to the
 /// memory of others ([`crate::vdso`]).
-pub fn own_processes(plan: &Plan, proc: &OwnedFd) -> Result<Option<OwnedFd>, Failure> {
+pub fn own_processes(plan: &Plan, proc: &OwnedFd) -> Result<Option<OwnedFd>, StepError> {
     if plan.clock_ahead == 0 {
         return Ok(None);
     }
@@ -238,7 +238,7 @@ pub fn own_processes(plan: &Plan, proc: &OwnedFd) -> Result<Option<OwnedFd>, Fai
 }
 
 /// Make all of `/proc` read-only, when init has written what it had to.
-pub fn seal_processes(proc: &OwnedFd) -> Result<(), Failure> {
+pub fn seal_processes(proc: &OwnedFd) -> Result<(), StepError> {
     sys::mount_setattr(proc, READ_ONLY | NO_SUID | NO_DEV | NO_EXEC, false).at(Step::Proc)
 }
 
@@ -264,7 +264,7 @@ fn stack(
     lower: &[CString],
     last: &CStr,
     writable: Option<[&Text<32>; 2]>,
-) -> Result<OwnedFd, Failure> {
+) -> Result<OwnedFd, StepError> {
     let open = || openat(stage, point, directory(), Mode::empty()).at(Step::Overlay);
     match overlay(stage, lower, last, writable) {
         Ok(layers) => {
@@ -272,7 +272,7 @@ fn stack(
             Ok(layers)
         }
         // Before Linux 6.8 overlayfs does not take its layers one by one.
-        Err(Failure { step: Step::Overlay, errno: Errno::INVAL, .. }) => {
+        Err(StepError { step: Step::Overlay, errno: Errno::INVAL, .. }) => {
             classic_overlay(stage, point, lower, last, writable)?;
             open()
         }
@@ -286,7 +286,7 @@ pub fn directory() -> OFlags {
 
 /// Open a directory of the host and name it by descriptor: short, and `/proc/mounts` then
 /// shows the build nothing of the host's paths. It stays open until [`sys::close_from`].
-fn by_descriptor(path: &CStr, index: usize) -> Result<Text<32>, Failure> {
+fn by_descriptor(path: &CStr, index: usize) -> Result<Text<32>, StepError> {
     named(CWD, path).at_index(Step::Layer, index)
 }
 
@@ -303,7 +303,7 @@ fn overlay(
     lower: &[CString],
     last: &CStr,
     writable: Option<[&Text<32>; 2]>,
-) -> Result<OwnedFd, Failure> {
+) -> Result<OwnedFd, StepError> {
     let fs = fsopen(c"overlay", FsOpenFlags::FSOPEN_CLOEXEC).at(Step::Overlay)?;
     fsconfig_set_string(&fs, c"source", c"overlay").at(Step::Overlay)?;
     for (index, path) in lower.iter().enumerate() {
@@ -331,7 +331,7 @@ fn classic_overlay(
     lower: &[CString],
     last: &CStr,
     writable: Option<[&Text<32>; 2]>,
-) -> Result<(), Failure> {
+) -> Result<(), StepError> {
     let mut options: Text<4096> = Text::new();
     options.push(b"userxattr,lowerdir=");
     for (index, path) in lower.iter().enumerate() {
@@ -352,7 +352,7 @@ fn last_part<const N: usize>(path: &Text<N>) -> &[u8] {
     path.as_bytes().rsplit(|&byte| byte == b'/').next().unwrap_or(b"")
 }
 
-fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, Failure> {
+fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, StepError> {
     let fs = fsopen(c"proc", FsOpenFlags::FSOPEN_CLOEXEC).at(Step::Proc)?;
     // Init is a copy of the caller: its command line and memory are the host's business.
     fsconfig_set_string(&fs, c"hidepid", c"ptraceable").at(Step::Proc)?;

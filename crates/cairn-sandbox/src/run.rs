@@ -18,13 +18,13 @@ use crate::cgroup::Group;
 use crate::error::Error;
 use crate::init;
 use crate::mask::Mask;
-use crate::outcome::{Outcome, Refusal, Status};
+use crate::outcome::{Outcome, Status, Violation};
 use crate::plan::Plan;
 use crate::remedy::{FIRST_STEP, is_limit};
 use crate::report::{Message, Messages};
 use crate::request::Request;
 use crate::root::devices;
-use crate::seccomp_rules::{self, Question, Then};
+use crate::seccomp_rules::{self, InterceptedCall, Then};
 use crate::step::Step;
 use crate::sys::{self, Forked};
 use crate::work_dir::Workplace;
@@ -130,9 +130,9 @@ struct Heard {
     status: Option<Status>,
     failed: Option<(Option<Step>, usize, io::Error)>,
     /// The last call or address refused.
-    tried: Option<Refusal>,
+    tried: Option<Violation>,
     /// What ended the run from outside the command.
-    fatal: Option<Refusal>,
+    fatal: Option<Violation>,
     owners: BTreeMap<Vec<u8>, (u32, u32)>,
 }
 
@@ -147,7 +147,7 @@ fn listen(
     let deadline = request.limits.seconds.map(|seconds| Instant::now() + Duration::from_secs(seconds));
     loop {
         if !wait(socket, deadline, log).map_err(|errno| isolation("read from the sandbox", errno))? {
-            heard.fatal = request.limits.seconds.map(Refusal::Timeout);
+            heard.fatal = request.limits.seconds.map(Violation::Timeout);
             let _ = pidfd_send_signal(init, Signal::KILL);
             return Ok(heard);
         }
@@ -230,19 +230,19 @@ impl Heard {
             }
             Message::Refused { rule } => {
                 self.tried = seccomp_rules::at_index(rule).map(|rule| match rule.then {
-                    Then::Ask(Question::Device) => Refusal::DeviceNode,
-                    _ => Refusal::SystemCall(rule.name),
+                    Then::Ask(InterceptedCall::Device) => Violation::DeviceNode,
+                    _ => Violation::SystemCall(rule.name),
                 });
             }
             Message::Address { .. } if request.network => {}
-            Message::Address { bytes } => self.tried = Some(Refusal::Network(address(bytes))),
+            Message::Address { bytes } => self.tried = Some(Violation::Network(address(bytes))),
             Message::Left { names } => {
                 let names = names.split(|&byte| byte == 0).filter(|name| !name.is_empty());
                 let names = names.map(|name| String::from_utf8_lossy(name).into_owned()).collect();
-                self.fatal = Some(Refusal::LeftProcesses(names));
+                self.fatal = Some(Violation::LeftProcesses(names));
             }
             Message::ProcessLimit => {
-                self.fatal = Some(Refusal::ProcessLimit(request.limits.processes));
+                self.fatal = Some(Violation::ProcessLimit(request.limits.processes));
             }
             Message::Ended { status } => self.status = status_of(status),
         }
@@ -408,7 +408,7 @@ mod tests {
         let outcome = carry_out(plan, &request, ours, None).expect("the bomb starts");
         drop((workplace, place));
         std::fs::remove_dir(&dir).expect("it is empty again");
-        assert_eq!(outcome.reason, Some(Refusal::ProcessLimit(200)));
+        assert_eq!(outcome.reason, Some(Violation::ProcessLimit(200)));
     }
 
     #[test]

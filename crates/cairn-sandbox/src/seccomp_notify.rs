@@ -12,11 +12,11 @@ use rustix::io::Errno;
 use rustix::process::Gid;
 
 use crate::directory::{Form, Listing};
-use crate::owners::{self, Change, File, NOT_GIVEN, Owners, Seen};
+use crate::owners::{self, ApparentFile, Change, File, NOT_GIVEN, Owners};
 use crate::plan::Plan;
 use crate::priority::Priorities;
 use crate::report::Message;
-use crate::seccomp_rules::{self, Clock, I386, Named, Need, Question, Rule, SPECIAL, Then};
+use crate::seccomp_rules::{self, Clock, FileArguments, I386, InterceptedCall, Need, Rule, SPECIAL, Then};
 use crate::stat::{self, Layout};
 use crate::sys::{self, Answer};
 use crate::text::Text;
@@ -26,7 +26,7 @@ use crate::{clock, vdso};
 const ADDRESS: usize = 28;
 
 /// State between calls.
-pub struct Answers<'a> {
+pub struct CallHandler<'a> {
     plan: &'a Plan,
     proc: BorrowedFd<'a>,
     noted: Noted,
@@ -52,9 +52,9 @@ struct Call<'a> {
     narrow: bool,
 }
 
-impl<'a> Answers<'a> {
-    pub fn new(plan: &'a Plan, proc: BorrowedFd<'a>) -> Answers<'a> {
-        Answers {
+impl<'a> CallHandler<'a> {
+    pub fn new(plan: &'a Plan, proc: BorrowedFd<'a>) -> CallHandler<'a> {
+        CallHandler {
             plan,
             proc,
             noted: Noted::Nothing,
@@ -107,66 +107,70 @@ impl<'a> Answers<'a> {
             }
         };
         match question {
-            Question::Groups { .. } | Question::Change(_) if !self.plan.rootless => Answer::Continue,
-            Question::Chown { file, .. } if !self.plan.rootless => self.note_special(call, file, None),
-            Question::Chmod { file, mode } if !self.plan.rootless => {
+            InterceptedCall::Groups { .. } | InterceptedCall::Change(_) if !self.plan.rootless => {
+                Answer::Continue
+            }
+            InterceptedCall::Chown { file, .. } if !self.plan.rootless => self.note_special(call, file, None),
+            InterceptedCall::Chmod { file, mode } if !self.plan.rootless => {
                 self.note_special(call, file, Some(call.arg(mode) as u32))
             }
-            Question::Device => {
+            InterceptedCall::Device => {
                 self.noted = Noted::Call(rule);
                 Answer::Error(Errno::PERM)
             }
-            Question::Address { arg } => {
+            InterceptedCall::Address { arg } => {
                 self.note_address(call, call.arg(arg), call.arg(arg + 1));
                 Answer::Continue
             }
-            Question::Multiplexed => {
+            InterceptedCall::Multiplexed => {
                 self.note_multiplexed(call);
                 Answer::Continue
             }
-            Question::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
-            Question::GetPriority => match self.priorities.get(call.priority_target()) {
+            InterceptedCall::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
+            InterceptedCall::GetPriority => match self.priorities.get(call.priority_target()) {
                 // The kernel avoids negative results, which would look like errors.
                 Ok(nice) => Answer::Value((20 - nice).into()),
                 Err(errno) => Answer::Error(errno),
             },
-            Question::SetPriority => done(self.priorities.set(call.priority_target(), call.arg(2) as i32)),
-            Question::Nice => {
+            InterceptedCall::SetPriority => {
+                done(self.priorities.set(call.priority_target(), call.arg(2) as i32))
+            }
+            InterceptedCall::Nice => {
                 let nice = self.priorities.get(call.pid).unwrap_or(0).saturating_add(call.arg(0) as i32);
                 done(self.priorities.set(call.pid, nice))
             }
-            Question::Processors => {
+            InterceptedCall::Processors => {
                 // On arm64 this is the only deferred call that every Go program starts with.
                 if cfg!(target_arch = "aarch64") && self.plan.clock_ahead != 0 {
                     vdso::use_calls(self.proc, call.pid, false);
                 }
                 call.processors(self.plan.cpus)
             }
-            Question::Groups { narrow } => call.groups(&self.plan.groups, narrow),
-            Question::Clock(form) => self.clock(form, call),
-            Question::Entries { wide } => self.entries(wide, call),
-            Question::Started => {
+            InterceptedCall::Groups { narrow } => call.groups(&self.plan.groups, narrow),
+            InterceptedCall::Clock(form) => self.clock(form, call),
+            InterceptedCall::Entries { wide } => self.entries(wide, call),
+            InterceptedCall::Started => {
                 if self.plan.clock_ahead != 0 {
                     vdso::use_calls(self.proc, call.pid, call.narrow);
                 }
                 Answer::Continue
             }
-            Question::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)),
-            Question::Chmod { file, mode } => done(self.chmod(call, file, call.arg(mode))),
-            Question::Create { file, flags, mode } => {
+            InterceptedCall::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)),
+            InterceptedCall::Chmod { file, mode } => done(self.chmod(call, file, call.arg(mode))),
+            InterceptedCall::Create { file, flags, mode } => {
                 let flags =
                     flags.map_or(libc::O_CREAT | libc::O_WRONLY | libc::O_TRUNC, |n| call.arg(n) as i32);
                 self.create(call, file, flags, call.arg(mode) as u32)
             }
-            Question::Stat { file, to, wide } => self.stat(call, file, to, wide),
-            Question::Change(names) => match self.change(call, names) {
+            InterceptedCall::Stat { file, to, wide } => self.stat(call, file, to, wide),
+            InterceptedCall::Change(names) => match self.change(call, names) {
                 Ok(()) => Answer::Continue,
                 Err(errno) => Answer::Error(errno),
             },
         }
     }
 
-    fn note_special(&mut self, call: &Call<'_>, file: Named, mode: Option<u32>) -> Answer {
+    fn note_special(&mut self, call: &Call<'_>, file: FileArguments, mode: Option<u32>) -> Answer {
         match self.open(call, file).and_then(|file| self.owners.note_special(file, mode)) {
             Ok(true) => Answer::Value(0),
             _ => Answer::Continue,
@@ -255,7 +259,7 @@ impl<'a> Answers<'a> {
     }
 
     /// Open the file that a call names, and be sure that it was this process that named it.
-    fn open(&self, call: &Call<'_>, named: Named) -> Result<OwnedFd, Errno> {
+    fn open(&self, call: &Call<'_>, named: FileArguments) -> Result<OwnedFd, Errno> {
         let mut path = [0u8; 4096];
         let flags = named.flags.map_or(0, |n| call.arg(n) as i32);
         let follow = match named.follow {
@@ -274,7 +278,7 @@ impl<'a> Answers<'a> {
         if sys::notice_is_valid(call.listener, call.id) { Ok(opened) } else { Err(Errno::SRCH) }
     }
 
-    fn chown(&mut self, call: &Call<'_>, file: Named, ids: usize, narrow: bool) -> Result<(), Errno> {
+    fn chown(&mut self, call: &Call<'_>, file: FileArguments, ids: usize, narrow: bool) -> Result<(), Errno> {
         let id = |raw: u64| match (narrow, raw as u32) {
             (true, raw) if raw & 0xffff == 0xffff => NOT_GIVEN,
             (true, raw) => raw & 0xffff,
@@ -285,14 +289,14 @@ impl<'a> Answers<'a> {
         self.owners.change(file, change)
     }
 
-    fn chmod(&mut self, call: &Call<'_>, file: Named, mode: u64) -> Result<(), Errno> {
+    fn chmod(&mut self, call: &Call<'_>, file: FileArguments, mode: u64) -> Result<(), Errno> {
         let file = self.open(call, file)?;
         self.owners.change_mode(file, mode as u32)
     }
 
     /// A new file that has setuid or setgid from the start, which the first write would take away.
     /// If it exists, the permissions do not count.
-    fn create(&mut self, call: &Call<'_>, file: Named, flags: i32, mode: u32) -> Answer {
+    fn create(&mut self, call: &Call<'_>, file: FileArguments, flags: i32, mode: u32) -> Answer {
         if self.open(call, file).is_ok() {
             return match self.change(call, &[(file, Need::Write)]) {
                 Ok(()) => Answer::Continue,
@@ -320,7 +324,7 @@ impl<'a> Answers<'a> {
     }
 
     /// The kernel's answer is right for what is the command's own, and for what it cannot find.
-    fn stat(&self, call: &Call<'_>, file: Named, to: usize, wide: bool) -> Answer {
+    fn stat(&self, call: &Call<'_>, file: FileArguments, to: usize, wide: bool) -> Answer {
         let file = match self.open(call, file) {
             Ok(file) => file,
             Err(errno @ (Errno::MFILE | Errno::NFILE | Errno::NOMEM)) => return Answer::Error(errno),
@@ -334,7 +338,7 @@ impl<'a> Answers<'a> {
         }
         let seen = self.owners.of(&file, &stat);
         let is_own =
-            seen == (Seen { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0;
+            seen == (ApparentFile { uid: self.plan.uid, gid: self.plan.gid, special: 0 }) && stat.st_uid == 0;
         let shift = self
             .shift()
             .filter(|shift| shift.recent.contains(&stat.st_ctime) && stat.st_dev != self.owners.proc_device);
@@ -358,7 +362,7 @@ impl<'a> Answers<'a> {
     }
 
     /// What the command's user may not do fails here; the rest is the kernel's.
-    fn change(&mut self, call: &Call<'_>, names: &[(Named, Need)]) -> Result<(), Errno> {
+    fn change(&mut self, call: &Call<'_>, names: &[(FileArguments, Need)]) -> Result<(), Errno> {
         for &(named, need) in names {
             let value = match need {
                 Need::Open { flags: n } | Need::Times { given: n } | Need::Access { mode: n } => call.arg(n),
@@ -388,7 +392,7 @@ impl<'a> Answers<'a> {
     }
 
     /// The directory in which a call is about to make a name.
-    fn open_directory(&self, call: &Call<'_>, named: Named) -> Result<OwnedFd, Errno> {
+    fn open_directory(&self, call: &Call<'_>, named: FileArguments) -> Result<OwnedFd, Errno> {
         let mut buffer = [0u8; 4096];
         let path = call.read_path(named.path.map_or(0, |n| call.arg(n)), &mut buffer)?.to_bytes();
         let path = path.strip_suffix(b"/").unwrap_or(path);

@@ -73,22 +73,22 @@ pub enum Then {
     /// This error, or success without effect where 0; nobody is told.
     Fail(c_int),
     /// Init decides.
-    Ask(Question),
+    Ask(InterceptedCall),
 }
 
 /// A call that init looks at.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Question {
+pub enum InterceptedCall {
     /// Owner and group from argument `ids` on.
-    Chown { file: Named, ids: usize, narrow: bool },
+    Chown { file: FileArguments, ids: usize, narrow: bool },
     /// Permissions at this argument.
-    Chmod { file: Named, mode: usize },
+    Chmod { file: FileArguments, mode: usize },
     /// A new file with setuid or setgid: flags (`creat` has none) and permissions.
-    Create { file: Named, flags: Option<usize>, mode: usize },
+    Create { file: FileArguments, flags: Option<usize>, mode: usize },
     /// To this argument; `wide` is `struct stat64` of 32-bit programs.
-    Stat { file: Named, to: usize, wide: bool },
+    Stat { file: FileArguments, to: usize, wide: bool },
     /// Names that are to change: answered if the user may not, else left to the kernel.
-    Change(&'static [(Named, Need)]),
+    Change(&'static [(FileArguments, Need)]),
     /// A device node: refused under its own name.
     Device,
     /// An address at this argument, its length in the next: noted, then left to the
@@ -119,7 +119,7 @@ pub enum Question {
 
 /// How a call names a file: by arguments, each by its number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Named {
+pub struct FileArguments {
     /// A directory's descriptor, or without `path` the file's own.
     pub dir: Option<usize>,
     pub path: Option<usize>,
@@ -129,26 +129,26 @@ pub struct Named {
     pub follow: bool,
 }
 
-const fn at(dir: usize, path: usize) -> Named {
-    Named { dir: Some(dir), path: Some(path), flags: None, follow: true }
+const fn at(dir: usize, path: usize) -> FileArguments {
+    FileArguments { dir: Some(dir), path: Some(path), flags: None, follow: true }
 }
 
-impl Named {
-    const FD: Named = Named { dir: Some(0), path: None, flags: None, follow: true };
-    const PATH: Named = Named::path(0);
-    const LINK: Named = Named::PATH.itself();
+impl FileArguments {
+    const FD: FileArguments = FileArguments { dir: Some(0), path: None, flags: None, follow: true };
+    const PATH: FileArguments = FileArguments::path(0);
+    const LINK: FileArguments = FileArguments::PATH.itself();
 
-    const fn path(path: usize) -> Named {
-        Named { dir: None, path: Some(path), flags: None, follow: true }
+    const fn path(path: usize) -> FileArguments {
+        FileArguments { dir: None, path: Some(path), flags: None, follow: true }
     }
 
     /// The link, not what it leads to.
-    const fn itself(mut self) -> Named {
+    const fn itself(mut self) -> FileArguments {
         self.follow = false;
         self
     }
 
-    const fn flags(mut self, flags: usize) -> Named {
+    const fn flags(mut self, flags: usize) -> FileArguments {
         self.flags = Some(flags);
         self
     }
@@ -297,29 +297,29 @@ pub const EVERYWHERE: &[Rule] = &[
     // Typing into a terminal that is not ours.
     when("ioctl(TIOCSTI)", 16, 54, &[When::Masked { arg: 1, mask: u32::MAX, one_of: &[0x5412, 0x541c] }], REFUSE),
 
-    when("mknod", 133, 14, &[When::Masked { arg: 1, mask: TYPE, one_of: DEVICES }], Then::Ask(Question::Device)),
-    when("mknodat", 259, 297, &[When::Masked { arg: 2, mask: TYPE, one_of: DEVICES }], Then::Ask(Question::Device)),
+    when("mknod", 133, 14, &[When::Masked { arg: 1, mask: TYPE, one_of: DEVICES }], Then::Ask(InterceptedCall::Device)),
+    when("mknodat", 259, 297, &[When::Masked { arg: 2, mask: TYPE, one_of: DEVICES }], Then::Ask(InterceptedCall::Device)),
 
     // Sockets: some families (vsock, for one) pay no heed to network namespaces.
     when("socket", 41, 359, &[When::NoneOf { arg: 0, of: FAMILIES }], Then::Fail(libc::EAFNOSUPPORT)),
     when("socket", 41, 359, &[NETLINK, When::NoneOf { arg: 2, of: &[NETLINK_ROUTE] }], Then::Fail(libc::EPROTONOSUPPORT)),
     when("socketcall", NO, 102, &[When::Masked { arg: 0, mask: u32::MAX, one_of: &[SOCKET] }], Then::Fail(libc::EAFNOSUPPORT)),
-    when("socketcall", NO, 102, &[When::Masked { arg: 0, mask: u32::MAX, one_of: &[CONNECT, SENDTO] }], Then::Ask(Question::Multiplexed)),
-    rule("connect", 42, 362, Then::Ask(Question::Address { arg: 1 })),
-    when("sendto", 44, 369, &[When::Given { arg: 4 }], Then::Ask(Question::Address { arg: 4 })),
+    when("socketcall", NO, 102, &[When::Masked { arg: 0, mask: u32::MAX, one_of: &[CONNECT, SENDTO] }], Then::Ask(InterceptedCall::Multiplexed)),
+    rule("connect", 42, 362, Then::Ask(InterceptedCall::Address { arg: 1 })),
+    when("sendto", 44, 369, &[When::Given { arg: 4 }], Then::Ask(InterceptedCall::Address { arg: 4 })),
 
     // In whatever order the disk has its names, they come in one.
-    rule("getdents64", 217, 220, Then::Ask(Question::Entries { wide: true })),
-    rule("getdents", 78, 141, Then::Ask(Question::Entries { wide: false })),
+    rule("getdents64", 217, 220, Then::Ask(InterceptedCall::Entries { wide: true })),
+    rule("getdents", 78, 141, Then::Ask(InterceptedCall::Entries { wide: false })),
 
     // The number of processors is part of the request.
-    rule("sched_getaffinity", 204, 242, Then::Ask(Question::Processors)),
+    rule("sched_getaffinity", 204, 242, Then::Ask(InterceptedCall::Processors)),
     rule("sched_setaffinity", 203, 241, Then::Fail(0)),
 
     // What nice, chrt and ionice did to the caller stays in force, but is not shown. 0 is the default of each.
-    rule("getpriority", 140, 96, Then::Ask(Question::GetPriority)),
-    rule("setpriority", 141, 97, Then::Ask(Question::SetPriority)),
-    rule("nice", NO, 34, Then::Ask(Question::Nice)),
+    rule("getpriority", 140, 96, Then::Ask(InterceptedCall::GetPriority)),
+    rule("setpriority", 141, 97, Then::Ask(InterceptedCall::SetPriority)),
+    rule("nice", NO, 34, Then::Ask(InterceptedCall::Nice)),
     rule("sched_getscheduler", 145, 157, Then::Fail(0)),
     when("sched_setscheduler", 144, 156, &[When::Masked { arg: 1, mask: 0xff, one_of: UNPRIVILEGED_POLICIES }], Then::Fail(0)),
     rule("sched_getattr", 315, 352, ABSENT),
@@ -349,29 +349,29 @@ const CREATE: u32 = libc::O_CREAT as u32;
 /// For an ordinary user's builds, where the kernel would refuse them all.
 #[rustfmt::skip]
 pub const ROOTLESS: &[Rule] = &[
-    rule("chown", 92, 212, Then::Ask(Question::Chown { file: Named::PATH, ids: 1, narrow: false })),
-    rule("lchown", 94, 198, Then::Ask(Question::Chown { file: Named::LINK, ids: 1, narrow: false })),
-    rule("fchown", 93, 207, Then::Ask(Question::Chown { file: Named::FD, ids: 1, narrow: false })),
-    rule("fchownat", 260, 298, Then::Ask(Question::Chown { file: at(0, 1).flags(4), ids: 2, narrow: false })),
+    rule("chown", 92, 212, Then::Ask(InterceptedCall::Chown { file: FileArguments::PATH, ids: 1, narrow: false })),
+    rule("lchown", 94, 198, Then::Ask(InterceptedCall::Chown { file: FileArguments::LINK, ids: 1, narrow: false })),
+    rule("fchown", 93, 207, Then::Ask(InterceptedCall::Chown { file: FileArguments::FD, ids: 1, narrow: false })),
+    rule("fchownat", 260, 298, Then::Ask(InterceptedCall::Chown { file: at(0, 1).flags(4), ids: 2, narrow: false })),
     // The 32-bit originals have 16-bit owners.
-    rule("chown16", NO, 182, Then::Ask(Question::Chown { file: Named::PATH, ids: 1, narrow: true })),
-    rule("lchown16", NO, 16, Then::Ask(Question::Chown { file: Named::LINK, ids: 1, narrow: true })),
-    rule("fchown16", NO, 95, Then::Ask(Question::Chown { file: Named::FD, ids: 1, narrow: true })),
-    rule("chmod", 90, 15, Then::Ask(Question::Chmod { file: Named::PATH, mode: 1 })),
-    rule("fchmod", 91, 94, Then::Ask(Question::Chmod { file: Named::FD, mode: 1 })),
-    rule("fchmodat", 268, 306, Then::Ask(Question::Chmod { file: at(0, 1), mode: 2 })),
-    rule("fchmodat2", 452, 452, Then::Ask(Question::Chmod { file: at(0, 1).flags(3), mode: 2 })),
-    when("open", 2, 5, &[When::AnyBit { arg: 1, mask: CREATE }, When::AnyBit { arg: 2, mask: SPECIAL }], Then::Ask(Question::Create { file: Named::PATH, flags: Some(1), mode: 2 })),
-    when("openat", 257, 295, &[When::AnyBit { arg: 2, mask: CREATE }, When::AnyBit { arg: 3, mask: SPECIAL }], Then::Ask(Question::Create { file: at(0, 1), flags: Some(2), mode: 3 })),
-    when("creat", 85, 8, &[When::AnyBit { arg: 1, mask: SPECIAL }], Then::Ask(Question::Create { file: Named::PATH, flags: None, mode: 1 })),
-    rule("rename", 82, 38, Then::Ask(Question::Change(&[(Named::LINK, Need::Take), (Named::path(1).itself(), Need::Name)]))),
-    rule("renameat", 264, 302, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
-    rule("renameat2", 316, 353, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
-    rule("link", 86, 9, Then::Ask(Question::Change(&[(Named::LINK, Need::Link), (Named::path(1).itself(), Need::Make)]))),
-    rule("linkat", 265, 303, Then::Ask(Question::Change(&[(at(0, 1).itself().flags(4), Need::Link), (at(2, 3).itself(), Need::Make)]))),
+    rule("chown16", NO, 182, Then::Ask(InterceptedCall::Chown { file: FileArguments::PATH, ids: 1, narrow: true })),
+    rule("lchown16", NO, 16, Then::Ask(InterceptedCall::Chown { file: FileArguments::LINK, ids: 1, narrow: true })),
+    rule("fchown16", NO, 95, Then::Ask(InterceptedCall::Chown { file: FileArguments::FD, ids: 1, narrow: true })),
+    rule("chmod", 90, 15, Then::Ask(InterceptedCall::Chmod { file: FileArguments::PATH, mode: 1 })),
+    rule("fchmod", 91, 94, Then::Ask(InterceptedCall::Chmod { file: FileArguments::FD, mode: 1 })),
+    rule("fchmodat", 268, 306, Then::Ask(InterceptedCall::Chmod { file: at(0, 1), mode: 2 })),
+    rule("fchmodat2", 452, 452, Then::Ask(InterceptedCall::Chmod { file: at(0, 1).flags(3), mode: 2 })),
+    when("open", 2, 5, &[When::AnyBit { arg: 1, mask: CREATE }, When::AnyBit { arg: 2, mask: SPECIAL }], Then::Ask(InterceptedCall::Create { file: FileArguments::PATH, flags: Some(1), mode: 2 })),
+    when("openat", 257, 295, &[When::AnyBit { arg: 2, mask: CREATE }, When::AnyBit { arg: 3, mask: SPECIAL }], Then::Ask(InterceptedCall::Create { file: at(0, 1), flags: Some(2), mode: 3 })),
+    when("creat", 85, 8, &[When::AnyBit { arg: 1, mask: SPECIAL }], Then::Ask(InterceptedCall::Create { file: FileArguments::PATH, flags: None, mode: 1 })),
+    rule("rename", 82, 38, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Take), (FileArguments::path(1).itself(), Need::Name)]))),
+    rule("renameat", 264, 302, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
+    rule("renameat2", 316, 353, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself(), Need::Take), (at(2, 3).itself(), Need::Name)]))),
+    rule("link", 86, 9, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Link), (FileArguments::path(1).itself(), Need::Make)]))),
+    rule("linkat", 265, 303, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself().flags(4), Need::Link), (at(2, 3).itself(), Need::Make)]))),
     // The person's own groups cannot be dropped: the answer is the request's.
-    rule("getgroups", 115, 205, Then::Ask(Question::Groups { narrow: false })),
-    rule("getgroups16", NO, 80, Then::Ask(Question::Groups { narrow: true })),
+    rule("getgroups", 115, 205, Then::Ask(InterceptedCall::Groups { narrow: false })),
+    rule("getgroups16", NO, 80, Then::Ask(InterceptedCall::Groups { narrow: true })),
 ];
 
 /// `O_WRONLY`, `O_RDWR`, `O_CREAT` and `O_TRUNC`.
@@ -380,38 +380,38 @@ const CHANGES: u32 = 0o1103;
 /// For an ordinary user's builds with a `USER`: what belongs to others on disk is the user's.
 #[rustfmt::skip]
 pub const USERS: &[Rule] = &[
-    when("open", 2, 5, &[When::AnyBit { arg: 1, mask: CHANGES }], Then::Ask(Question::Change(&[(Named::PATH, Need::Open { flags: 1 })]))),
-    when("openat", 257, 295, &[When::AnyBit { arg: 2, mask: CHANGES }], Then::Ask(Question::Change(&[(at(0, 1), Need::Open { flags: 2 })]))),
+    when("open", 2, 5, &[When::AnyBit { arg: 1, mask: CHANGES }], Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Open { flags: 1 })]))),
+    when("openat", 257, 295, &[When::AnyBit { arg: 2, mask: CHANGES }], Then::Ask(InterceptedCall::Change(&[(at(0, 1), Need::Open { flags: 2 })]))),
     rule("openat2", 437, 437, ABSENT),
-    rule("creat", 85, 8, Then::Ask(Question::Change(&[(Named::PATH, Need::Create)]))),
-    rule("truncate", 76, 92, Then::Ask(Question::Change(&[(Named::PATH, Need::Write)]))),
-    rule("truncate64", NO, 193, Then::Ask(Question::Change(&[(Named::PATH, Need::Write)]))),
-    rule("mkdir", 83, 39, Then::Ask(Question::Change(&[(Named::LINK, Need::Make)]))),
-    rule("mkdirat", 258, 296, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Make)]))),
-    rule("mknod", 133, 14, Then::Ask(Question::Change(&[(Named::LINK, Need::Make)]))),
-    rule("mknodat", 259, 297, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Make)]))),
-    rule("symlink", 88, 83, Then::Ask(Question::Change(&[(Named::path(1).itself(), Need::Make)]))),
-    rule("symlinkat", 266, 304, Then::Ask(Question::Change(&[(at(1, 2).itself(), Need::Make)]))),
-    rule("rmdir", 84, 40, Then::Ask(Question::Change(&[(Named::LINK, Need::Name)]))),
-    rule("unlink", 87, 10, Then::Ask(Question::Change(&[(Named::LINK, Need::Name)]))),
-    rule("unlinkat", 263, 301, Then::Ask(Question::Change(&[(at(0, 1).itself(), Need::Name)]))),
-    rule("utime", 132, 30, Then::Ask(Question::Change(&[(Named::PATH, Need::Times { given: 1 })]))),
-    rule("utimes", 235, 271, Then::Ask(Question::Change(&[(Named::PATH, Need::Times { given: 1 })]))),
-    rule("futimesat", 261, 299, Then::Ask(Question::Change(&[(at(0, 1), Need::Times { given: 2 })]))),
-    rule("utimensat", 280, 320, Then::Ask(Question::Change(&[(at(0, 1).flags(3), Need::Times { given: 2 })]))),
-    rule("utimensat_time64", NO, 412, Then::Ask(Question::Change(&[(at(0, 1).flags(3), Need::Times { given: 2 })]))),
-    rule("access", 21, 33, Then::Ask(Question::Change(&[(Named::PATH, Need::Access { mode: 1 })]))),
-    rule("faccessat", 269, 307, Then::Ask(Question::Change(&[(at(0, 1), Need::Access { mode: 2 })]))),
-    rule("faccessat2", 439, 439, Then::Ask(Question::Change(&[(at(0, 1).flags(3), Need::Access { mode: 2 })]))),
+    rule("creat", 85, 8, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Create)]))),
+    rule("truncate", 76, 92, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Write)]))),
+    rule("truncate64", NO, 193, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Write)]))),
+    rule("mkdir", 83, 39, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Make)]))),
+    rule("mkdirat", 258, 296, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself(), Need::Make)]))),
+    rule("mknod", 133, 14, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Make)]))),
+    rule("mknodat", 259, 297, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself(), Need::Make)]))),
+    rule("symlink", 88, 83, Then::Ask(InterceptedCall::Change(&[(FileArguments::path(1).itself(), Need::Make)]))),
+    rule("symlinkat", 266, 304, Then::Ask(InterceptedCall::Change(&[(at(1, 2).itself(), Need::Make)]))),
+    rule("rmdir", 84, 40, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Name)]))),
+    rule("unlink", 87, 10, Then::Ask(InterceptedCall::Change(&[(FileArguments::LINK, Need::Name)]))),
+    rule("unlinkat", 263, 301, Then::Ask(InterceptedCall::Change(&[(at(0, 1).itself(), Need::Name)]))),
+    rule("utime", 132, 30, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Times { given: 1 })]))),
+    rule("utimes", 235, 271, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Times { given: 1 })]))),
+    rule("futimesat", 261, 299, Then::Ask(InterceptedCall::Change(&[(at(0, 1), Need::Times { given: 2 })]))),
+    rule("utimensat", 280, 320, Then::Ask(InterceptedCall::Change(&[(at(0, 1).flags(3), Need::Times { given: 2 })]))),
+    rule("utimensat_time64", NO, 412, Then::Ask(InterceptedCall::Change(&[(at(0, 1).flags(3), Need::Times { given: 2 })]))),
+    rule("access", 21, 33, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Access { mode: 1 })]))),
+    rule("faccessat", 269, 307, Then::Ask(InterceptedCall::Change(&[(at(0, 1), Need::Access { mode: 2 })]))),
+    rule("faccessat2", 439, 439, Then::Ask(InterceptedCall::Change(&[(at(0, 1).flags(3), Need::Access { mode: 2 })]))),
 ];
 
 /// The same where something below is not for everybody to read.
 #[rustfmt::skip]
 pub const PRIVATE: &[Rule] = &[
-    rule("open", 2, 5, Then::Ask(Question::Change(&[(Named::PATH, Need::Open { flags: 1 })]))),
-    rule("openat", 257, 295, Then::Ask(Question::Change(&[(at(0, 1), Need::Open { flags: 2 })]))),
-    rule("chdir", 80, 12, Then::Ask(Question::Change(&[(Named::PATH, Need::Enter)]))),
-    rule("execve", 59, 11, Then::Ask(Question::Change(&[(Named::PATH, Need::Enter)]))),
+    rule("open", 2, 5, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Open { flags: 1 })]))),
+    rule("openat", 257, 295, Then::Ask(InterceptedCall::Change(&[(at(0, 1), Need::Open { flags: 2 })]))),
+    rule("chdir", 80, 12, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Enter)]))),
+    rule("execve", 59, 11, Then::Ask(InterceptedCall::Change(&[(FileArguments::PATH, Need::Enter)]))),
 ];
 
 /// Clocks that tell the time of day: real, coarse, atomic.
@@ -420,32 +420,32 @@ const WALL: &[When] = &[When::Masked { arg: 0, mask: u32::MAX, one_of: &[0, 5, 1
 /// For a run whose [`crate::Conditions`] differ in what only init can make different.
 #[rustfmt::skip]
 pub const VARIED: &[Rule] = &[
-    when("clock_gettime", 228, 265, WALL, Then::Ask(Question::Clock(Clock::Nanoseconds))),
-    when("clock_gettime64", NO, 403, WALL, Then::Ask(Question::Clock(Clock::WideNanoseconds))),
-    rule("gettimeofday", 96, 78, Then::Ask(Question::Clock(Clock::Microseconds))),
-    rule("time", 201, 13, Then::Ask(Question::Clock(Clock::Seconds))),
+    when("clock_gettime", 228, 265, WALL, Then::Ask(InterceptedCall::Clock(Clock::Nanoseconds))),
+    when("clock_gettime64", NO, 403, WALL, Then::Ask(InterceptedCall::Clock(Clock::WideNanoseconds))),
+    rule("gettimeofday", 96, 78, Then::Ask(InterceptedCall::Clock(Clock::Microseconds))),
+    rule("time", 201, 13, Then::Ask(InterceptedCall::Clock(Clock::Seconds))),
     // Of these every C library makes one before it could ask for the time.
-    rule("brk", 12, 45, Then::Ask(Question::Started)),
-    rule("arch_prctl", 158, NO, Then::Ask(Question::Started)),
-    rule("set_thread_area", 205, 243, Then::Ask(Question::Started)),
+    rule("brk", 12, 45, Then::Ask(InterceptedCall::Started)),
+    rule("arch_prctl", 158, NO, Then::Ask(InterceptedCall::Started)),
+    rule("set_thread_area", 205, 243, Then::Ask(InterceptedCall::Started)),
 ];
 
 /// For runs in which the owners or times of files are not what the kernel says.
 #[rustfmt::skip]
 pub const STAT: &[Rule] = &[
-    rule("stat", 4, 106, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: false })),
-    rule("lstat", 6, 107, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: false })),
-    rule("fstat", 5, 108, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: false })),
-    rule("newfstatat", 262, NO, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: false })),
-    rule("stat64", NO, 195, Then::Ask(Question::Stat { file: Named::PATH, to: 1, wide: true })),
-    rule("lstat64", NO, 196, Then::Ask(Question::Stat { file: Named::LINK, to: 1, wide: true })),
-    rule("fstat64", NO, 197, Then::Ask(Question::Stat { file: Named::FD, to: 1, wide: true })),
-    rule("fstatat64", NO, 300, Then::Ask(Question::Stat { file: at(0, 1).flags(3), to: 2, wide: true })),
-    rule("statx", 332, 383, Then::Ask(Question::Stat { file: at(0, 1).flags(2), to: 4, wide: true })),
+    rule("stat", 4, 106, Then::Ask(InterceptedCall::Stat { file: FileArguments::PATH, to: 1, wide: false })),
+    rule("lstat", 6, 107, Then::Ask(InterceptedCall::Stat { file: FileArguments::LINK, to: 1, wide: false })),
+    rule("fstat", 5, 108, Then::Ask(InterceptedCall::Stat { file: FileArguments::FD, to: 1, wide: false })),
+    rule("newfstatat", 262, NO, Then::Ask(InterceptedCall::Stat { file: at(0, 1).flags(3), to: 2, wide: false })),
+    rule("stat64", NO, 195, Then::Ask(InterceptedCall::Stat { file: FileArguments::PATH, to: 1, wide: true })),
+    rule("lstat64", NO, 196, Then::Ask(InterceptedCall::Stat { file: FileArguments::LINK, to: 1, wide: true })),
+    rule("fstat64", NO, 197, Then::Ask(InterceptedCall::Stat { file: FileArguments::FD, to: 1, wide: true })),
+    rule("fstatat64", NO, 300, Then::Ask(InterceptedCall::Stat { file: at(0, 1).flags(3), to: 2, wide: true })),
+    rule("statx", 332, 383, Then::Ask(InterceptedCall::Stat { file: at(0, 1).flags(2), to: 4, wide: true })),
 ];
 
 /// For runs that are shown another kernel.
-pub const UNAME: &[Rule] = &[rule("uname", 63, 122, Then::Ask(Question::Uname))];
+pub const UNAME: &[Rule] = &[rule("uname", 63, 122, Then::Ask(InterceptedCall::Uname))];
 
 /// All rules there are.
 pub fn all() -> impl Iterator<Item = &'static Rule> {

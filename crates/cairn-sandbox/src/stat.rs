@@ -7,7 +7,7 @@ use std::os::fd::OwnedFd;
 
 use rustix::io::Errno;
 
-use crate::owners::Seen;
+use crate::owners::ApparentFile;
 use crate::sys;
 
 /// How a call writes what it found.
@@ -67,12 +67,12 @@ const NARROW: &[Field] = &[
 
 /// What goes into the caller's memory.
 #[derive(Debug)]
-pub struct Told {
+pub struct StatReply {
     bytes: [u8; 256],
     length: usize,
 }
 
-impl Told {
+impl StatReply {
     pub fn as_bytes(&self) -> &[u8] {
         &self.bytes[..self.length]
     }
@@ -101,8 +101,13 @@ impl Shift {
 }
 
 /// Describe an open file.
-pub fn describe(file: &OwnedFd, layout: Layout, seen: Seen, shift: Option<&Shift>) -> Result<Told, Errno> {
-    let mut told = Told { bytes: [0; 256], length: 256 };
+pub fn describe(
+    file: &OwnedFd,
+    layout: Layout,
+    seen: ApparentFile,
+    shift: Option<&Shift>,
+) -> Result<StatReply, Errno> {
+    let mut told = StatReply { bytes: [0; 256], length: 256 };
     if let Layout::Extended { mask } = layout {
         sys::describe_more(file, mask, &mut told.bytes)?;
         put(&mut told.bytes, 20, seen.uid);

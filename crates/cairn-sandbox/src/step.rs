@@ -80,7 +80,7 @@ impl Step {
 
 /// A step that the kernel refused.
 #[derive(Debug, Clone, Copy)]
-pub struct Failure {
+pub struct StepError {
     pub step: Step,
     /// Which layer or mount.
     pub index: u32,
@@ -88,18 +88,18 @@ pub struct Failure {
 }
 
 /// Say which step an error belongs to.
-pub trait At<T> {
-    fn at(self, step: Step) -> Result<T, Failure>;
-    fn at_index(self, step: Step, index: usize) -> Result<T, Failure>;
+pub trait AtStep<T> {
+    fn at(self, step: Step) -> Result<T, StepError>;
+    fn at_index(self, step: Step, index: usize) -> Result<T, StepError>;
 }
 
-impl<T> At<T> for Result<T, Errno> {
-    fn at(self, step: Step) -> Result<T, Failure> {
+impl<T> AtStep<T> for Result<T, Errno> {
+    fn at(self, step: Step) -> Result<T, StepError> {
         self.at_index(step, 0)
     }
 
-    fn at_index(self, step: Step, index: usize) -> Result<T, Failure> {
-        self.map_err(|errno| Failure { step, index: index as u32, errno })
+    fn at_index(self, step: Step, index: usize) -> Result<T, StepError> {
+        self.map_err(|errno| StepError { step, index: index as u32, errno })
     }
 }
 

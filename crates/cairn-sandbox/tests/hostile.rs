@@ -11,7 +11,7 @@ use std::fs;
 use std::os::unix::fs::{FileTypeExt, MetadataExt, PermissionsExt, symlink};
 use std::time::{Duration, Instant};
 
-use cairn_sandbox::{Error, Mount, Refusal, Status};
+use cairn_sandbox::{Error, Mount, Status, Violation};
 use support::{Dir, Rig, is_root};
 
 #[test]
@@ -96,7 +96,7 @@ fn forbidden_calls_fail_and_are_named() {
             let ran = rig.inside(call);
             let answer = ran.log().rsplit(' ').next().unwrap();
             assert_eq!(answer, *errno, "{call} as user {uid}: {ran:?}");
-            let reason = ran.outcome().reason.as_ref().map(Refusal::to_string).unwrap_or_default();
+            let reason = ran.outcome().reason.as_ref().map(Violation::to_string).unwrap_or_default();
             assert!(reason.contains(named) && named.is_empty() == reason.is_empty(), "{call}: {reason:?}");
         }
     }
@@ -111,9 +111,9 @@ fn the_network_is_not_there_and_the_outcome_says_so() {
     assert_eq!(ran.log(), "connect: ECONNREFUSED", "a step reaches a server of the host");
     let ran = rig.inside("connect 192.0.2.1 80 , exit 3");
     assert_eq!((ran.status(), ran.log.trim_end()), (Status::Exit(3), "connect: ENETUNREACH"));
-    assert_eq!(ran.outcome().reason, Some(Refusal::Network("192.0.2.1:80".into())));
+    assert_eq!(ran.outcome().reason, Some(Violation::Network("192.0.2.1:80".into())));
     let ran = rig.inside("connect 127.0.0.1 53");
-    assert_eq!(ran.outcome().reason, Some(Refusal::Network("a name server".into())));
+    assert_eq!(ran.outcome().reason, Some(Violation::Network("a name server".into())));
     assert_eq!(ran.log(), "connect: ECONNREFUSED");
     // A loopback interface, and none else.
     let ran = rig.inside("connect 127.0.0.1 80 , read /proc/net/dev");
@@ -292,7 +292,7 @@ fn a_fork_bomb_is_stopped_and_named() {
     for words in ["bomb", "daemon 60 , daemon 60 , bomb"] {
         let start = Instant::now();
         let ran = rig.inside(words);
-        assert_eq!(ran.outcome().reason, Some(Refusal::ProcessLimit(100)), "{ran:?}");
+        assert_eq!(ran.outcome().reason, Some(Violation::ProcessLimit(100)), "{ran:?}");
         assert!(!ran.outcome().succeeded() && start.elapsed() < Duration::from_secs(30));
     }
     rig.inside("self").log();
@@ -410,7 +410,7 @@ fn a_failure_leaves_no_mount_and_no_process() {
     assert!(text.starts_with("mount /x: No such file"), "{text}");
     rig.request.mounts.clear();
     rig.request.limits.grace_ms = 10;
-    assert!(matches!(rig.inside("daemon 601").outcome().reason, Some(Refusal::LeftProcesses(_))));
+    assert!(matches!(rig.inside("daemon 601").outcome().reason, Some(Violation::LeftProcesses(_))));
     assert!(!fs::read_to_string("/proc/self/mounts").unwrap().contains(&name));
     assert!(!processes().iter().any(|(_, command)| command.contains("daemon 601")));
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::{FileTypeExt, MetadataExt, PermissionsExt, symlink};
 
-use cairn_sandbox::{Error, Mount, OWNER_XATTR, Refusal, Status};
+use cairn_sandbox::{Error, Mount, OWNER_XATTR, Status, Violation};
 use support::{Rig, is_root};
 
 #[test]
@@ -299,7 +299,7 @@ fn background_processes_may_finish_and_must_not_stay() {
     let ran = rig.inside("daemon 60 , daemon 60");
     assert_eq!(ran.status(), Status::Exit(0));
     let names = vec!["straggler".to_owned(); 2];
-    assert_eq!(ran.outcome().reason, Some(Refusal::LeftProcesses(names)));
+    assert_eq!(ran.outcome().reason, Some(Violation::LeftProcesses(names)));
     assert!(!ran.outcome().succeeded());
     // Servers have nothing left to do: no client will come.
     assert_eq!(rig.inside("serve , serve").outcome().reason, None);
@@ -312,7 +312,7 @@ fn time_limit_ends_everything() {
     rig.request.limits.seconds = Some(1);
     let start = std::time::Instant::now();
     let ran = rig.inside("daemon 60 , sleep 60");
-    assert_eq!(ran.outcome().reason, Some(Refusal::Timeout(1)));
+    assert_eq!(ran.outcome().reason, Some(Violation::Timeout(1)));
     assert!(start.elapsed().as_secs() < 10);
 }
 

@@ -9,7 +9,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::directory::{
-    self, DirectoryError, Evidence, Found, KnownRoot, TrustFiles, root_directory, root_file,
+    self, DirectoryError, Evidence, FoundSignatures, KnownRoot, TrustFiles, root_directory, root_file,
 };
 use cairn_trust::envelope::Keyring;
 use cairn_trust::people::{Key, People, Person, Role};
@@ -248,9 +248,14 @@ impl Proposal {
         self.signers(root).keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == person)
     }
 
-    fn signatures(&self, root: &Root) -> Option<Found> {
-        Found::read(&self.evidence, &root_directory(root.version), &self.keyring, &self.policy.algorithms)
-            .ok()
+    fn signatures(&self, root: &Root) -> Option<FoundSignatures> {
+        FoundSignatures::read(
+            &self.evidence,
+            &root_directory(root.version),
+            &self.keyring,
+            &self.policy.algorithms,
+        )
+        .ok()
     }
 
     fn signers(&self, root: &Root) -> Signers {

@@ -15,7 +15,7 @@ use cairn_core::platform::Platform;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
-use cairn_trust::directory::{self, Found, Trust};
+use cairn_trust::directory::{self, FoundSignatures, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Opinion, Statement};
@@ -61,7 +61,7 @@ impl Session<'_> {
         self.write(subject, "review", &Statement::Review(self.opinion(subject)))
     }
 
-    fn signatures(&self, subject: &Subject) -> Result<Arc<Found>> {
+    fn signatures(&self, subject: &Subject) -> Result<Arc<FoundSignatures>> {
         self.trust
             .signatures(&subject.name, &subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))

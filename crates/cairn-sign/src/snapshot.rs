@@ -13,25 +13,30 @@ use cairn_trust::freshness::{self, Candidate};
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::quorum::{CLOCK_SLACK, Question, open};
-use cairn_trust::statement::{Entry, Named, Snapshot};
+use cairn_trust::statement::{Entry, ObjectionRef, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Content {
     pub entries: Vec<Entry>,
-    pub objections: Vec<Named>,
+    pub objections: Vec<ObjectionRef>,
     /// Recorded images that it does not list, each with the reason.
     pub left_out: Vec<String>,
 }
 
 impl Content {
     /// `named` are the objections and withdrawals to carry on, as far as they are still open.
-    pub fn of(gate: &Gate, named: &[Named]) -> Result<Content> {
+    pub fn of(gate: &Gate, named: &[ObjectionRef]) -> Result<Content> {
         let judge = gate.judge()?;
         Content::holding(gate, judge, named, &hold::lagging(gate, judge)?)
     }
 
     /// For the `held` platforms, it lists the images of the last release instead of those in `digests/`.
-    pub(crate) fn holding(gate: &Gate, judge: &Judge, named: &[Named], held: &[Platform]) -> Result<Content> {
+    pub(crate) fn holding(
+        gate: &Gate,
+        judge: &Judge,
+        named: &[ObjectionRef],
+        held: &[Platform],
+    ) -> Result<Content> {
         let is_held = |platform: &str| held.iter().any(|one| one.as_str() == platform);
         let subjects = gate.platforms().flat_map(Gate::subjects);
         let recorded: Vec<Question> =
@@ -96,7 +101,7 @@ fn unreadable(question: &Question) -> impl FnOnce(DirectoryError) -> Failure {
 }
 
 /// Every withdrawal, and every objection that is not known to be settled.
-fn objections(judge: &Judge, named: &[Named], recorded: Vec<Question>) -> Result<Vec<Named>> {
+fn objections(judge: &Judge, named: &[ObjectionRef], recorded: Vec<Question>) -> Result<Vec<ObjectionRef>> {
     let trust = &judge.trust;
     // An objection to the version before must outlive its file, too.
     let before = judge.recent.iter().flat_map(|one| questions(&one.snapshot, judge));
@@ -111,17 +116,21 @@ fn objections(judge: &Judge, named: &[Named], recorded: Vec<Question>) -> Result
     let counted: BTreeSet<_> =
         asked.values().map(|question| (question.definition, &question.platform)).collect();
     let uncounted = named.iter().filter(|one| !counted.contains(&(one.definition, &one.platform)));
-    let mut all: BTreeSet<Named> =
+    let mut all: BTreeSet<ObjectionRef> =
         uncounted.filter(|one| trust.people.may_object(&one.person, &one.statement)).cloned().collect();
     for question in asked.values() {
         let found = trust.signatures(&question.name, &question.definition).map_err(unreadable(question))?;
-        let tie = Named::disputing(&judge::entry(question));
+        let tie = ObjectionRef::disputing(&judge::entry(question));
         for one in open(question, &found.signed, trust.rules()) {
-            all.extend([Named { person: one.person, statement: one.statement, ..tie.clone() }, tie.clone()]);
+            all.extend([
+                ObjectionRef { person: one.person, statement: one.statement, ..tie.clone() },
+                tie.clone(),
+            ]);
         }
     }
     let disputed: BTreeSet<Digest> = all.iter().map(|one| one.definition).collect();
-    let is_open_tie = |one: &Named| one.disputed_image().is_some() && disputed.contains(&one.definition);
+    let is_open_tie =
+        |one: &ObjectionRef| one.disputed_image().is_some() && disputed.contains(&one.definition);
     all.extend(named.iter().filter(|one| one.withdrawn_image().is_some() || is_open_tie(one)).cloned());
     Ok(all.into_iter().collect())
 }

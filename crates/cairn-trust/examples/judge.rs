@@ -12,7 +12,7 @@ use cairn_core::text::visible_line;
 use cairn_trust::directory::{Evidence, KnownRoot};
 use cairn_trust::judge::Judge;
 use cairn_trust::quorum::Question;
-use cairn_trust::roots::Seen;
+use cairn_trust::roots::SeenSnapshot;
 use std::error::Error;
 use std::io::BufRead;
 use std::path::Path;
@@ -46,7 +46,7 @@ fn judge(line: &str) -> Result<Vec<String>> {
         named: Vec::new(),
     };
     let known = remembered(root)?.map(|(version, digest)| KnownRoot { version, digest });
-    let seen = remembered(seen)?.map(|(number, digest)| Seen { number, digest });
+    let seen = remembered(seen)?.map(|(number, digest)| SeenSnapshot { number, digest });
     let judge = Judge::open(&Evidence::tree(Path::new(tree)), known, seen, now)?;
     let verdict = judge.judge(&question);
     Ok(if verdict.is_trusted() { Vec::new() } else { [verdict.reasons, verdict.ignored].concat() })

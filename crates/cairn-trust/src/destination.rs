@@ -6,7 +6,7 @@ use crate::expiry;
 use crate::gate::Gate;
 use crate::history::History;
 use crate::judge::Judge;
-use crate::roots::Seen;
+use crate::roots::SeenSnapshot;
 use crate::statement::Statement;
 use crate::verdict::Status;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -101,7 +101,7 @@ fn roots(evidence: &Evidence) -> Vec<KnownRoot> {
 /// The number of their newest complete snapshot, unless the tree has it or a later one.
 fn lacking_snapshot(theirs: &Trust, judge: &Judge) -> Option<i64> {
     let (snapshot, seen) = History::read(theirs).ok()?.newest()?.clone();
-    let is_as_new = |(_, ours): &(_, Seen)| *ours == seen || ours.number > seen.number;
+    let is_as_new = |(_, ours): &(_, SeenSnapshot)| *ours == seen || ours.number > seen.number;
     // After a revocation it may no longer be complete in the tree, although every signature is there.
     let statement = Statement::Snapshot(snapshot);
     let keys = |trust: &Trust| -> BTreeSet<String> {

@@ -29,7 +29,7 @@ pub(crate) use chain::find_root;
 pub use chain::first_version;
 pub use evidence::Evidence;
 pub use files::TrustFiles;
-pub use signatures::Found;
+pub use signatures::FoundSignatures;
 
 use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
 use crate::people::{Key, People, PeopleError, Person};
@@ -143,7 +143,7 @@ impl Trust {
 }
 
 /// The keys whose signature over exactly this root document is good.
-pub fn root_signers(found: &Found, root: &Root, keyring: &Keyring) -> Signers {
+pub fn root_signers(found: &FoundSignatures, root: &Root, keyring: &Keyring) -> Signers {
     let over_this = |s: &&Signed| matches!(&s.statement, Statement::Root(signed) if signed == root);
     let keys = found.signed.iter().filter(over_this).map(|s| &s.fingerprint);
     keys.map(|key| (key.clone(), keyring.secret(key).to_vec())).collect()

@@ -9,7 +9,7 @@ use crate::directory::{DirectoryError, Trust};
 use crate::envelope::{self, MAX_FILE};
 use crate::people::Role;
 use crate::quorum::Signed;
-use crate::roots::{self, Seen, Unaccepted};
+use crate::roots::{self, SeenSnapshot, Unaccepted};
 use crate::statement::{Snapshot, Statement};
 use cairn_core::digest::Digest;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +35,7 @@ pub enum Stale {
 #[derive(Debug, Clone)]
 pub struct Candidate {
     pub snapshot: Snapshot,
-    pub seen: Seen,
+    pub seen: SeenSnapshot,
     pub signers: BTreeSet<String>,
     /// Whether they are enough.
     pub is_complete: bool,
@@ -70,9 +70,9 @@ pub fn last_number(numbers: &[i64], complete: i64) -> i64 {
 pub fn in_force(
     trust: &Trust,
     recent: &[Candidate],
-    seen: Option<Seen>,
+    seen: Option<SeenSnapshot>,
     now: i64,
-) -> Result<(Snapshot, Seen), Stale> {
+) -> Result<(Snapshot, SeenSnapshot), Stale> {
     // If the remembered snapshot has lost a signer, that is the reason to give, not a rollback.
     let complete = recent.iter().find(|candidate| candidate.is_complete || Some(candidate.seen) == seen);
     let number = match complete {
@@ -96,7 +96,7 @@ pub fn in_force(
 }
 
 /// The snapshot that this client remembers, if any file still holds it. Its hash authenticates it.
-pub(crate) fn remembered(Trust { evidence, .. }: &Trust, seen: Seen) -> Option<Snapshot> {
+pub(crate) fn remembered(Trust { evidence, .. }: &Trust, seen: SeenSnapshot) -> Option<Snapshot> {
     let directory = format!("snapshots/{}", seen.number);
     let read = |name: &String| envelope::peek(&evidence.read(&format!("{directory}/{name}"), MAX_FILE).ok()?);
     let names = evidence.signature_names(&directory).ok()?;
@@ -118,7 +118,7 @@ pub(crate) fn candidates(trust: &Trust, number: i64, at: Option<i64>) -> Result<
         let digest = same.unwrap_or_else(|| Digest::of(&signed.statement.to_bytes()));
         let candidate = all.entry(digest).or_insert_with(|| Candidate {
             snapshot: snapshot.clone(),
-            seen: Seen { number, digest },
+            seen: SeenSnapshot { number, digest },
             signers: BTreeSet::new(),
             is_complete: false,
         });

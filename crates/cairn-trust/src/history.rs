@@ -3,14 +3,14 @@
 use crate::directory::{Evidence, Trust};
 use crate::freshness::{self, Stale};
 use crate::inputs;
-use crate::roots::Seen;
-use crate::statement::{Entry, Named, Snapshot};
+use crate::roots::SeenSnapshot;
+use crate::statement::{Entry, ObjectionRef, Snapshot};
 use cairn_core::parallel;
 use cairn_core::tree::Name;
 
 /// Oldest first.
 #[derive(Debug)]
-pub struct History(Vec<(Snapshot, Seen)>);
+pub struct History(Vec<(Snapshot, SeenSnapshot)>);
 
 impl History {
     /// A signature counts here if its key was valid when the snapshot was made, and is not revoked.
@@ -27,7 +27,7 @@ impl History {
         Ok(History(complete))
     }
 
-    pub fn newest(&self) -> Option<&(Snapshot, Seen)> {
+    pub fn newest(&self) -> Option<&(Snapshot, SeenSnapshot)> {
         self.0.last()
     }
 
@@ -53,7 +53,7 @@ pub(crate) fn drops(
     platform: &str,
 ) -> bool {
     let Some(entry) = listed(before, name, platform) else { return false };
-    let is_about_it = |objection: &Named| {
+    let is_about_it = |objection: &ObjectionRef| {
         objection.definition == entry.definition
             || inputs::package_of(evidence, &objection.definition).as_ref() == Some(name)
     };

@@ -17,14 +17,14 @@ mod memory;
 
 pub(crate) use memory::Memory;
 
-use crate::directory::{DirectoryError, Evidence, Found, KnownRoot, Trust, WITHDRAWALS};
+use crate::directory::{DirectoryError, Evidence, FoundSignatures, KnownRoot, Trust, WITHDRAWALS};
 use crate::freshness::{self, Candidate, Stale};
 use crate::history::{self, History};
 use crate::people::KeyKind;
 use crate::policy::Policy;
 use crate::quorum::{self, Question, Reason, Rules, Signed, Tally, Vote};
-use crate::roots::{self, Seen, Unaccepted};
-use crate::statement::{Entry, Named, Snapshot, Statement};
+use crate::roots::{self, SeenSnapshot, Unaccepted};
+use crate::statement::{Entry, ObjectionRef, Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
 use crate::withdrawals::{self, Standing};
 use bad_news::BadNews;
@@ -39,16 +39,16 @@ pub struct Judge {
     /// Who is believed.
     pub trust: Trust,
     /// The snapshot in force, and what to remember of it; or why there is none.
-    pub fresh: Result<(Snapshot, Seen), Stale>,
+    pub fresh: Result<(Snapshot, SeenSnapshot), Stale>,
     /// The pending snapshots and the last complete one, newest first.
     pub recent: Vec<Candidate>,
     /// Seconds since 1970.
     pub now: i64,
-    seen: Option<Seen>,
+    seen: Option<SeenSnapshot>,
     /// The snapshot that was seen, if none is in force.
     remembered: Option<Snapshot>,
     /// The objections that recent snapshots name, which stand even if their files are gone, and all withdrawals.
-    pub named: Vec<Named>,
+    pub named: Vec<ObjectionRef>,
     /// The withdrawals that stand as statements of their own.
     pub withdrawals: Vec<Standing>,
     pub(crate) memory: Option<Memory>,
@@ -63,7 +63,7 @@ impl Judge {
     pub fn open(
         evidence: &Evidence,
         root: Option<KnownRoot>,
-        seen: Option<Seen>,
+        seen: Option<SeenSnapshot>,
         now: i64,
     ) -> Result<Judge, DirectoryError> {
         let trust = Trust::load(evidence, root, now)?;
@@ -71,7 +71,8 @@ impl Judge {
             Ok(recent) => (freshness::in_force(&trust, &recent, seen, now), recent),
             Err(unreadable) => (Err(unreadable), Vec::new()),
         };
-        let named: BTreeSet<Named> = recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
+        let named: BTreeSet<ObjectionRef> =
+            recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
         let mut named = Vec::from_iter(named);
         let withdrawals = withdrawals::standing(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
         withdrawals.iter().for_each(|one| withdrawals::add(&mut named, one.named.clone()));
@@ -102,7 +103,7 @@ impl Judge {
     }
 
     /// The withdrawal of this image itself, if one stands.
-    pub fn withdrawal(&self, image: Digest) -> Option<&Named> {
+    pub fn withdrawal(&self, image: Digest) -> Option<&ObjectionRef> {
         self.named.iter().find(|named| named.withdrawn_image() == Some(image))
     }
 
@@ -249,7 +250,7 @@ fn decide(question: &Question, signed: &[Signed], rules: Rules<'_>) -> (Status, 
 }
 
 /// The keys and files of the votes that count if only single OpenPGP signatures do.
-fn openpgp_votes(question: &Question, found: &Found, rules: Rules<'_>) -> Vec<(String, Vec<u8>)> {
+fn openpgp_votes(question: &Question, found: &FoundSignatures, rules: Rules<'_>) -> Vec<(String, Vec<u8>)> {
     let is_readable = |signed: &&Signed| {
         found.files.contains_key(&signed.source)
             && rules.people.owner(&signed.fingerprint).is_some_and(|(_, key)| key.kind == KeyKind::Openpgp)

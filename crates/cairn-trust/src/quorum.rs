@@ -30,7 +30,7 @@ pub use objections::{Objection, Said};
 
 use crate::people::People;
 use crate::policy::Policy;
-use crate::statement::{Entry, Named, Reproduction, Statement};
+use crate::statement::{Entry, ObjectionRef, Reproduction, Statement};
 use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
@@ -69,7 +69,7 @@ pub struct Question {
     pub now: i64,
     /// The objections that the newest snapshot names, whatever they are about. One whose file
     /// is gone goes on.
-    pub named: Vec<Named>,
+    pub named: Vec<ObjectionRef>,
 }
 
 impl Question {

@@ -95,7 +95,7 @@ pub fn check_current(root: &Root, people: &People, now: i64) -> Result<(), Unacc
 
 /// What a client remembers of the last snapshot that it accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
-pub struct Seen {
+pub struct SeenSnapshot {
     /// Its number.
     pub number: i64,
     /// The digest of its bytes.
@@ -107,7 +107,7 @@ pub struct Seen {
 pub fn accept_snapshot(
     snapshot: &Snapshot,
     digest: cairn_core::digest::Digest,
-    seen: Option<Seen>,
+    seen: Option<SeenSnapshot>,
     maintainers: usize,
     rule: (usize, u32),
     now: i64,

@@ -205,12 +205,12 @@ pub struct Snapshot {
     pub entries: Vec<Entry>,
     /// Every objection that was open then: it goes on when its file is gone. Sorted, no two
     /// alike. A snapshot without any is written as it was before there was this member.
-    pub objections: Vec<Named>,
+    pub objections: Vec<ObjectionRef>,
 }
 
 /// An objection as a [`Snapshot`] names it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Named {
+pub struct ObjectionRef {
     /// What was built.
     pub definition: Digest,
     /// For which platform.
@@ -228,10 +228,10 @@ const WITHDRAWN: &str = "withdrawn: ";
 /// As `person`, this says that `statement` is the image which the objections to that definition are about.
 const DISPUTED: &str = "disputed image";
 
-impl Named {
+impl ObjectionRef {
     /// Ties the objections to a definition to their image.
-    pub fn disputing(entry: &Entry) -> Named {
-        Named { person: DISPUTED.to_owned(), ..Named::withdrawing(entry, "") }
+    pub fn disputing(entry: &Entry) -> ObjectionRef {
+        ObjectionRef { person: DISPUTED.to_owned(), ..ObjectionRef::withdrawing(entry, "") }
     }
 
     /// The image, if this is such a tie.
@@ -240,8 +240,8 @@ impl Named {
     }
 
     /// The maintainers' objection to an image.
-    pub fn withdrawing(entry: &Entry, reason: &str) -> Named {
-        Named {
+    pub fn withdrawing(entry: &Entry, reason: &str) -> ObjectionRef {
+        ObjectionRef {
             definition: entry.definition,
             platform: entry.platform.clone(),
             person: format!("{WITHDRAWN}{reason}"),

@@ -16,7 +16,7 @@
 use crate::directory::{self, Evidence, KnownRoot, Trust};
 use crate::judge::{Judge, Memory};
 use crate::lock::lock_beside;
-use crate::roots::Seen;
+use crate::roots::SeenSnapshot;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -29,7 +29,7 @@ use std::path::{Path, PathBuf};
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
 pub struct TrustState {
     pub root: Option<KnownRoot>,
-    pub snapshot: Option<Seen>,
+    pub snapshot: Option<SeenSnapshot>,
 }
 
 /// What the file holds.
@@ -38,7 +38,7 @@ struct StoredState {
     #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
     root: Option<KnownRoot>,
     #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
-    snapshot: Option<Seen>,
+    snapshot: Option<SeenSnapshot>,
     #[serde(skip_serializing_if = "Option::is_none")]
     tree: Option<String>,
 }
@@ -192,7 +192,7 @@ mod tests {
     fn two_cairns_at_once_do_not_forget_what_the_other_saw() {
         let digest = Digest::of(b"");
         let root = |version| Some(KnownRoot { version, digest });
-        let snapshot = |number| Some(Seen { number, digest });
+        let snapshot = |number| Some(SeenSnapshot { number, digest });
         let one = TrustState { root: root(2), snapshot: snapshot(7) };
         let other = TrustState { root: root(3), snapshot: None };
         let both = TrustState { root: root(3), snapshot: snapshot(7) };

@@ -3,7 +3,7 @@
 
 use crate::people::Role;
 use crate::quorum::{Rules, Signed};
-use crate::statement::{Named, Statement};
+use crate::statement::{ObjectionRef, Statement};
 use cairn_core::digest::Digest;
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ pub struct Standing {
     /// The digest of the bytes that were signed.
     pub statement: Digest,
     /// The form in which snapshots repeat it.
-    pub named: Named,
+    pub named: ObjectionRef,
 }
 
 /// The withdrawals that stand, given every good signature in `signatures/withdrawals`. Pure.
@@ -26,7 +26,10 @@ pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
             for entry in
                 said.entries.iter().filter(|entry| !has_ended(one.digest, entry.image, signed, rules))
             {
-                all.push(Standing { statement: one.digest, named: Named::withdrawing(entry, &said.reason) });
+                all.push(Standing {
+                    statement: one.digest,
+                    named: ObjectionRef::withdrawing(entry, &said.reason),
+                });
             }
         }
     }
@@ -36,7 +39,7 @@ pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
 }
 
 /// Adds a withdrawal to a snapshot's objections, unless they withdraw its image already.
-pub fn add(named: &mut Vec<Named>, withdrawal: Named) {
+pub fn add(named: &mut Vec<ObjectionRef>, withdrawal: ObjectionRef) {
     if !named.iter().any(|one| one.withdrawn_image() == withdrawal.withdrawn_image()) {
         named.push(withdrawal);
     }

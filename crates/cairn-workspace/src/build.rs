@@ -187,7 +187,7 @@ impl Workspace {
     }
 
     /// Removes what no tree needs. That takes the only handle of the store, so it closes the workspace.
-    pub fn collect_garbage(self, policy: &gc::Policy) -> Result<Freed> {
+    pub fn collect_garbage(self, policy: &gc::Retention) -> Result<Freed> {
         let (engine, root, ui) =
             (self.engine(&BuildOptions::OFFLINE)?, self.root()?.to_owned(), self.ui.clone());
         drop(self);

@@ -9,7 +9,7 @@ use cairn_app::settings::Settings;
 use cairn_app::{context, images, load, locks, verdicts};
 use cairn_build::contents::Contents;
 use cairn_build::pinned;
-use cairn_build::seeds::{self, Below};
+use cairn_build::seeds::{self, Ancestry};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
@@ -143,7 +143,7 @@ impl Workspace {
     }
 
     /// Replaces each pin that the package tree on this machine records with what lies below it there.
-    pub fn seeds_through_pins(&self, mut below: Below) -> Result<Below> {
+    pub fn seeds_through_pins(&self, mut below: Ancestry) -> Result<Ancestry> {
         let packages = self.package_tree(self.platform());
         let recorded = |path: &str, image: Option<Digest>| {
             let name = pins::package(path)?;

@@ -4,7 +4,7 @@
 
 use crate::{Application, Workspace};
 use cairn_build::Engine;
-use cairn_build::seeds::Below;
+use cairn_build::seeds::Ancestry;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::application::SETTINGS;
@@ -70,7 +70,7 @@ impl Workspace {
     }
 
     /// A tree that this program can read names no publishers.
-    pub fn seeds_through_pins(&self, below: Below) -> Result<Below> {
+    pub fn seeds_through_pins(&self, below: Ancestry) -> Result<Ancestry> {
         Ok(below)
     }
 

@@ -6,7 +6,7 @@ use cairn_core::digest::Digest;
 use cairn_core::plan;
 
 use super::context::is_root;
-use super::stage::{At, Build, Files, Made, Output, is_linked};
+use super::stage::{Build, CurrentStep, Files, Made, Output, is_linked};
 use crate::chain::Chain;
 use crate::copy::upper::{Content, Upper};
 use crate::copy::{Copy, archive};
@@ -20,7 +20,12 @@ use crate::view::{Node, View};
 
 impl Build<'_> {
     /// Executes a COPY, or stacks a whole image or stage.
-    pub(super) fn copy_step(&mut self, at: At<'_>, op: &plan::Copy, files: &mut Files) -> Result<(), Cause> {
+    pub(super) fn copy_step(
+        &mut self,
+        at: CurrentStep<'_>,
+        op: &plan::Copy,
+        files: &mut Files,
+    ) -> Result<(), Cause> {
         let from = self.chain_of(&op.from)?;
         if let Some(from) = &from
             && at.output == Output::Tree
@@ -78,7 +83,7 @@ impl Build<'_> {
 
     /// The key of a copy whose key for cairn b4c3384 was `old`. That version gave the files of archives
     /// another time, and left other files out of a layer above others.
-    fn key_of_copy(&self, at: At<'_>, unpack: bool, old: Digest) -> Result<Digest, Cause> {
+    fn key_of_copy(&self, at: CurrentStep<'_>, unpack: bool, old: Digest) -> Result<Digest, Cause> {
         if at.output != Output::Layer && !unpack || self.is_proven(&old)? {
             return Ok(old);
         }
@@ -89,7 +94,7 @@ impl Build<'_> {
 
     /// Which trees of `from` (or the context) have files whose time is not the same for everybody:
     /// it decides what a layer above others holds. All files of an image are as old as 1970.
-    fn undated(&self, at: At<'_>, from: Option<&Chain>) -> Vec<Option<Undated>> {
+    fn undated(&self, at: CurrentStep<'_>, from: Option<&Chain>) -> Vec<Option<Undated>> {
         let engine = self.package.engine;
         let undated = |tree: Digest| {
             let stored = match self.package.source.application {
@@ -136,7 +141,7 @@ impl Build<'_> {
     /// Executes an ADD from the network.
     pub(super) fn fetch_step(
         &mut self,
-        at: At<'_>,
+        at: CurrentStep<'_>,
         op: &plan::Fetch,
         files: &mut Files,
     ) -> Result<(), Cause> {
@@ -183,7 +188,7 @@ impl Build<'_> {
     /// Executes a WORKDIR.
     pub(super) fn mkdir_step(
         &mut self,
-        at: At<'_>,
+        at: CurrentStep<'_>,
         op: &plan::Mkdir,
         files: &mut Files,
     ) -> Result<(), Cause> {

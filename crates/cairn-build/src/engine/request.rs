@@ -208,7 +208,7 @@ impl Request {
             lower: trees.lower(&self.chain),
             upper: places.upper,
             work: places.work,
-            below: sandbox::Below::default(),
+            below: sandbox::LowerMetadata::default(),
             argv: self.argv.clone(),
             env: self.env.clone(),
             cwd: self.cwd.clone(),

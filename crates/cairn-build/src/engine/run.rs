@@ -7,10 +7,10 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use cairn_core::plan::{self, CopyFrom, MountKind};
-use cairn_sandbox::{Outcome, Refusal};
+use cairn_sandbox::{Outcome, Violation};
 
 use super::order::BOOTSTRAP;
-use super::stage::{At, Build, Files, Made, Output, new_root};
+use super::stage::{Build, CurrentStep, Files, Made, Output, new_root};
 use crate::chain::{Chain, Tree};
 use crate::copy::Copy;
 use crate::copy::upper::{Attributes, Upper};
@@ -58,7 +58,12 @@ fn is_full(place: &Path) -> bool {
 
 impl Build<'_> {
     /// Executes a RUN.
-    pub(super) fn run_step(&mut self, at: At<'_>, op: &plan::Run, files: &mut Files) -> Result<(), Cause> {
+    pub(super) fn run_step(
+        &mut self,
+        at: CurrentStep<'_>,
+        op: &plan::Run,
+        files: &mut Files,
+    ) -> Result<(), Cause> {
         let request = self.request(at, op, files)?;
         let old = request.key_of_b4c3384();
         let key = if self.is_proven(&old)? { old } else { request.key() };
@@ -68,7 +73,7 @@ impl Build<'_> {
     }
 
     /// The request that a RUN stands for.
-    fn request(&self, at: At<'_>, op: &plan::Run, files: &Files) -> Result<Request, Cause> {
+    fn request(&self, at: CurrentStep<'_>, op: &plan::Run, files: &Files) -> Result<Request, Cause> {
         let view = self.package.engine.trees.view(&files.chain)?;
         let (uid, gid) = users::resolve(&op.user, &view)?;
         let mut env = op.env.clone();
@@ -166,9 +171,9 @@ impl Build<'_> {
     /// Runs the request with `root` as the directory that receives what changes.
     fn execute(
         &mut self,
-        at: At<'_>,
+        at: CurrentStep<'_>,
         request: &Request,
-        caches: &[caches::Kept<'_>],
+        caches: &[caches::KeptCache<'_>],
         below: &View,
         root: &Path,
     ) -> Result<Made, Cause> {
@@ -221,10 +226,14 @@ impl Build<'_> {
     }
 
     /// Background processes end with the step. Gradle and gpg leave daemons, so that does not fail an application.
-    fn run_in_sandbox(&self, at: At<'_>, request: &cairn_sandbox::Request) -> Result<Outcome, Cause> {
+    fn run_in_sandbox(
+        &self,
+        at: CurrentStep<'_>,
+        request: &cairn_sandbox::Request,
+    ) -> Result<Outcome, Cause> {
         let mut outcome = cairn_sandbox::run(request)?;
         if self.package.source.application.is_some()
-            && let Some(Refusal::LeftProcesses(names)) = &outcome.reason
+            && let Some(Violation::LeftProcesses(names)) = &outcome.reason
         {
             self.package.warn(format!(
                 "{} left processes running, which cairn ended: {}",

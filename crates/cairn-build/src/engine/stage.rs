@@ -123,7 +123,7 @@ pub enum Output {
 
 /// The step at hand.
 #[derive(Clone, Copy)]
-pub struct At<'a> {
+pub struct CurrentStep<'a> {
     /// The stage, by place in the plan.
     pub stage: usize,
     /// The step.
@@ -205,7 +205,7 @@ impl<'a> Build<'a> {
             for step in &self.plan.stages[stage].steps {
                 self.index += 1;
                 if self.index > times.len() {
-                    let at = At { stage, step, output: Output::Tree };
+                    let at = CurrentStep { stage, step, output: Output::Tree };
                     let step = self.shown(at);
                     times.push(StepTime {
                         step,
@@ -221,7 +221,7 @@ impl<'a> Build<'a> {
     }
 
     /// Notes and tells that a step is done. It has no record if there was nothing to execute.
-    pub(super) fn done(&mut self, at: At<'_>, record: Option<&Record>, cached: bool) {
+    pub(super) fn done(&mut self, at: CurrentStep<'_>, record: Option<&Record>, cached: bool) {
         self.lineage = record.map_or(self.lineage, |record| self.lineage.and(record.lineage));
         let (seconds, cpu_seconds) =
             record.map_or((0.0, Some(0.0)), |record| (record.seconds, record.cpu_seconds));
@@ -253,7 +253,7 @@ impl<'a> Build<'a> {
         };
         for step in &planned.steps {
             self.index += 1;
-            let at = At { stage, step, output };
+            let at = CurrentStep { stage, step, output };
             if let Err(cause) = self.step(at, &mut files) {
                 self.partial = Some((stage, files));
                 return Err(self.failure(at, cause));
@@ -277,13 +277,13 @@ impl<'a> Build<'a> {
             if layers > MAX_LAYERS {
                 let first = planned.steps.len().saturating_sub(layers - MAX_LAYERS);
                 let Some(step) = planned.steps.get(first) else { continue };
-                return Err(self.failure(At { stage, step, output }, Cause::Layers(MAX_LAYERS)));
+                return Err(self.failure(CurrentStep { stage, step, output }, Cause::Layers(MAX_LAYERS)));
             }
         }
         Ok(())
     }
 
-    fn failure(&self, at: At<'_>, cause: Cause) -> Error {
+    fn failure(&self, at: CurrentStep<'_>, cause: Cause) -> Error {
         let place = self.place(at);
         let log = match &cause {
             Cause::Command { .. } => {
@@ -306,12 +306,12 @@ impl<'a> Build<'a> {
     }
 
     /// Where the step stands, as `path:line`.
-    pub fn place(&self, at: At<'_>) -> String {
+    pub fn place(&self, at: CurrentStep<'_>) -> String {
         format!("{}:{}", self.package.source.recipe.path, at.step.line)
     }
 
     /// The step as progress shows it.
-    pub fn shown(&self, at: At<'_>) -> progress::Step {
+    pub fn shown(&self, at: CurrentStep<'_>) -> progress::Step {
         progress::Step {
             package: self.package.name.clone(),
             stage: self.stage_name(at.stage),
@@ -377,7 +377,7 @@ impl<'a> Build<'a> {
         Ok(())
     }
 
-    fn step(&mut self, at: At<'_>, files: &mut Files) -> Result<(), Cause> {
+    fn step(&mut self, at: CurrentStep<'_>, files: &mut Files) -> Result<(), Cause> {
         if files.chain.trees().len() > MAX_TREES {
             files.chain = self.flatten(&files.chain)?;
         }
@@ -426,7 +426,7 @@ impl<'a> Build<'a> {
     /// directory that then becomes a tree on top of `files`.
     pub fn produce(
         &mut self,
-        at: At<'_>,
+        at: CurrentStep<'_>,
         key: Digest,
         files: &mut Files,
         make: impl FnOnce(&mut Self, &Path) -> Result<Made, Cause>,
@@ -480,7 +480,7 @@ impl<'a> Build<'a> {
 
     /// Whether a step notes what its files are copies of. Applications often copy a file both directly and through
     /// another stage, so all their stages do.
-    pub(super) fn keeps_origins(&self, at: At<'_>) -> bool {
+    pub(super) fn keeps_origins(&self, at: CurrentStep<'_>) -> bool {
         match (&at.step.op, at.output) {
             (Op::Run(_), _) | (_, Output::SoleLayer) => false,
             (_, Output::Layer) => true,
@@ -496,7 +496,7 @@ impl<'a> Build<'a> {
     /// The layer that the tree at `root` on top of `chain` is.
     fn layer(
         &self,
-        at: At<'_>,
+        at: CurrentStep<'_>,
         root: &Path,
         links: &LinkOwners,
         chain: &Chain,

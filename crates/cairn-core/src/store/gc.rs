@@ -35,7 +35,7 @@ pub struct Freed {
 
 /// What a garbage collection keeps.
 #[derive(Debug, Clone, Default)]
-pub struct Kept {
+pub struct GcRoots {
     /// Digests of blobs, trees, step keys and sources, with all that they lead to.
     pub roots: Vec<Digest>,
     /// Names in `logs/`.
@@ -53,11 +53,11 @@ impl Store {
     /// other process uses the store. What those still made is in no root that was found
     /// before: [`Store::exclude`] first, then look for the roots.
     pub fn gc(self, roots: &[Digest]) -> Result<Freed> {
-        self.collect(&Kept { roots: roots.to_vec(), ..Kept::default() }, false)
+        self.collect(&GcRoots { roots: roots.to_vec(), ..GcRoots::default() }, false)
     }
 
     /// As [`Store::gc`]; if this is only a `rehearsal`, nothing is removed.
-    pub fn collect(self, kept: &Kept, rehearsal: bool) -> Result<Freed> {
+    pub fn collect(self, kept: &GcRoots, rehearsal: bool) -> Result<Freed> {
         self.collect_reporting(kept, rehearsal, &|_: &str| {})
     }
 
@@ -75,7 +75,7 @@ impl Store {
     }
 
     /// As [`Store::collect`], with progress.
-    pub fn collect_reporting(self, kept: &Kept, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
+    pub fn collect_reporting(self, kept: &GcRoots, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
         self.exclude(|| {})?;
         let mut roots = kept.roots.clone();
         if let Some(since) = kept.since {

@@ -10,7 +10,7 @@ use crate::fixes::Fixes;
 use crate::new::locked;
 use crate::opaque::{Unexplained, review};
 use crate::opaque_list::{self, Line};
-use crate::scan::{self, Found};
+use crate::scan::{self, BinaryFile};
 use cairn_build::sources::scan_key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -113,10 +113,11 @@ impl Sources {
         store: &Store,
         checksum: &Digest,
         url: &SourceUrl,
-    ) -> Result<Option<Vec<Found>>> {
+    ) -> Result<Option<Vec<BinaryFile>>> {
         // A source that is not an archive contains no paths, so its own name is shown.
-        let named =
-            |file: Found| if file.path.is_empty() { Found { path: url.file_name(), ..file } } else { file };
+        let named = |file: BinaryFile| {
+            if file.path.is_empty() { BinaryFile { path: url.file_name(), ..file } } else { file }
+        };
         match look(store, checksum)? {
             Some(Ok(files)) => return Ok(Some(files.into_iter().map(named).collect())),
             None => self.unseen.push(url.to_string()),
@@ -179,7 +180,7 @@ fn list(package: &Package) -> Result<Vec<Line>> {
 }
 
 /// What is in a source; `None` if it is not in the store, an error if it is no archive.
-type Looked = Option<std::result::Result<Vec<Found>, String>>;
+type Looked = Option<std::result::Result<Vec<BinaryFile>, String>>;
 
 fn look(store: &Store, checksum: &Digest) -> Result<Looked> {
     let key = scan_key(checksum);

@@ -10,7 +10,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
 use cairn_fetch::fetch::debian::spelled;
-use cairn_fetch::index::{File, Listed, Query, SourceIndex};
+use cairn_fetch::index::{File, IndexEntry, Query, SourceIndex};
 use std::fs;
 use std::io::Read;
 
@@ -78,7 +78,7 @@ fn in_debian(
 fn keyring<'a>(
     packager: &Packager<'a>,
     index: &SourceIndex,
-    upload: &Listed,
+    upload: &IndexEntry,
     subject: &Subject,
 ) -> Result<Keyring<'a>> {
     let keyring = Keyring::new(packager.store)?;
@@ -116,7 +116,7 @@ fn upstream_keys(packaging: fs::File) -> Result<Vec<u8>> {
     Ok(keys)
 }
 
-fn download(packager: &Packager<'_>, upload: &Listed, path: &str, checksum: &Digest) -> Result<fs::File> {
+fn download(packager: &Packager<'_>, upload: &IndexEntry, path: &str, checksum: &Digest) -> Result<fs::File> {
     packager.download(&spelled(path), &[packager.snapshot(upload.date, path)], checksum)
 }
 

@@ -1,7 +1,7 @@
 //! Two definitions of a package side by side. Their hashes decide what has changed; git only supplies the old texts.
 
 use super::history::{earlier, sources_of};
-use super::listing::{Listed, Listing};
+use super::listing::{Listing, PackageFile};
 use super::{Review, compare, records, sources};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -35,17 +35,17 @@ pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result
     records::show(out, package, &Vec::from_iter(before.into_keys()))
 }
 
-fn show_entry(out: &Review<'_>, path: &str, was: Option<Listed>, is: Option<Listed>) -> Result<()> {
+fn show_entry(out: &Review<'_>, path: &str, was: Option<PackageFile>, is: Option<PackageFile>) -> Result<()> {
     match is {
         None => out.line(&format!("removed {path}")),
-        Some(Listed::EmptyDir) => out.line(&format!("empty directory {path}")),
-        Some(Listed::Link { target }) => {
+        Some(PackageFile::EmptyDir) => out.line(&format!("empty directory {path}")),
+        Some(PackageFile::Link { target }) => {
             let read = fs::read_link(out.root.join(path)).map(|target| target.into_os_string().into_vec());
             out.line(&format!("link {path} to {}", String::from_utf8_lossy(&checked(path, read, target)?)));
         }
-        Some(Listed::File { content, executable }) => {
+        Some(PackageFile::File { content, executable }) => {
             let (old_content, was_executable) = match was {
-                Some(Listed::File { content, executable }) => (Some(content), executable),
+                Some(PackageFile::File { content, executable }) => (Some(content), executable),
                 _ => (None, false),
             };
             if executable != was_executable {

@@ -1,6 +1,6 @@
 //! What git knows of a package's directory.
 
-use super::listing::{Listed, Listing};
+use super::listing::{Listing, PackageFile};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{self, Source};
@@ -73,7 +73,7 @@ impl<'a> History<'a> {
     pub fn restore_command(&self, current: &str, wanted: &str) -> Option<String> {
         let [current, wanted] =
             [current, wanted].map(|text| Listing::parse(text, &self.package.containerfile.path));
-        let files: BTreeMap<String, Option<Listed>> =
+        let files: BTreeMap<String, Option<PackageFile>> =
             wanted.differences(&current).map(|(path, _, file)| (self.package.path_of(path), file)).collect();
         if files.is_empty() {
             return None;
@@ -84,12 +84,12 @@ impl<'a> History<'a> {
         Some(format!("git restore --source={commit} -- {}", paths.join(" ")))
     }
 
-    fn file_at(&self, commit: &str, path: &str) -> Option<Listed> {
+    fn file_at(&self, commit: &str, path: &str) -> Option<PackageFile> {
         let content = Digest::of(&blob(self.root, commit, path)?);
         let entry = self.git().text(&["--literal-pathspecs", "ls-tree", commit, "--", path]).ok()?;
         Some(match entry.split(' ').next()? {
-            "120000" => Listed::Link { target: content },
-            mode => Listed::File { content, executable: mode == "100755" },
+            "120000" => PackageFile::Link { target: content },
+            mode => PackageFile::File { content, executable: mode == "100755" },
         })
     }
 

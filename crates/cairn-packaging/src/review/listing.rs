@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry of a package's directory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Listed {
+pub enum PackageFile {
     File { content: Digest, executable: bool },
     Link { target: Digest },
     EmptyDir,
@@ -14,7 +14,7 @@ pub enum Listed {
 #[derive(Debug, Default)]
 pub struct Listing<'a> {
     /// By path, with the Containerfile.
-    pub files: BTreeMap<&'a str, Listed>,
+    pub files: BTreeMap<&'a str, PackageFile>,
     pub recipe: Option<Digest>,
     pub sources: BTreeSet<Digest>,
     /// Every other line, so that a kind of line that is added later is compared too.
@@ -34,8 +34,8 @@ impl<'a> Listing<'a> {
         if let Some(content) = listing.recipe {
             // An application may have had another Dockerfile. The one that was built is the one to compare.
             let executable =
-                matches!(listing.files.get(recipe_path), Some(Listed::File { executable: true, .. }));
-            let recipe = Listed::File { content, executable };
+                matches!(listing.files.get(recipe_path), Some(PackageFile::File { executable: true, .. }));
+            let recipe = PackageFile::File { content, executable };
             if listing.files.insert(recipe_path, recipe).is_some_and(|listed| listed != recipe) {
                 listing.settings.insert(format!("another file at {recipe_path} (not shown)"));
             }
@@ -51,11 +51,13 @@ impl<'a> Listing<'a> {
             "cairn" | "package" | "platform" => {}
             "recipe" => self.recipe = Some(first.parse().ok()?),
             "source" => self.sources.extend([first.parse::<Digest>().ok()?]),
-            "dir" => self.files.extend([(fields, Listed::EmptyDir)]),
-            "link" => self.files.extend([(second, Listed::Link { target: first.parse().ok()? })]),
+            "dir" => self.files.extend([(fields, PackageFile::EmptyDir)]),
+            "link" => self.files.extend([(second, PackageFile::Link { target: first.parse().ok()? })]),
             "644" | "755" => {
-                self.files
-                    .insert(second, Listed::File { content: first.parse().ok()?, executable: kind == "755" });
+                self.files.insert(
+                    second,
+                    PackageFile::File { content: first.parse().ok()?, executable: kind == "755" },
+                );
             }
             "arg" => {
                 let (value, after) = rest.split_at_checked(second.parse().ok()?)?;
@@ -68,7 +70,10 @@ impl<'a> Listing<'a> {
     }
 
     /// Each path that differs, with what `old` has there and what this has.
-    pub fn differences(&self, old: &Self) -> impl Iterator<Item = (&'a str, Option<Listed>, Option<Listed>)> {
+    pub fn differences(
+        &self,
+        old: &Self,
+    ) -> impl Iterator<Item = (&'a str, Option<PackageFile>, Option<PackageFile>)> {
         let paths: BTreeSet<&str> = old.files.keys().chain(self.files.keys()).copied().collect();
         let pairs =
             paths.into_iter().map(|path| (path, old.files.get(path).copied(), self.files.get(path).copied()));
@@ -85,7 +90,7 @@ mod tests {
         let value = format!("\nfile 644 {} run.sh", Digest::of(b""));
         let text = format!("arg A {}\n{value}\ndir a b\nnew kind\n", value.len());
         let listing = Listing::parse(&text, "Containerfile");
-        assert_eq!(listing.files, [("a b", Listed::EmptyDir)].into());
+        assert_eq!(listing.files, [("a b", PackageFile::EmptyDir)].into());
         assert_eq!(listing.settings, [format!("build argument: A={value}"), "new kind".to_owned()].into());
     }
 }

@@ -13,7 +13,7 @@ use cairn_core::text::count;
 use cairn_core::tree::{Name, Package};
 use cairn_fetch::fetch::debian::VARIABLE;
 use cairn_fetch::fetch::{Fetcher, Mirrors};
-use cairn_fetch::index::{Listed, Query, SourceIndex};
+use cairn_fetch::index::{IndexEntry, Query, SourceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Questions to registries at once.
@@ -304,7 +304,7 @@ pub fn named(
         .or_else(|failure| if needs_debian { Err(failure) } else { Ok(SourceIndex::default()) })?;
     let uploads = debian::uploads(&index, one);
     let own = edit::version(&package.recipe.text).filter(|_| one.is_main).unwrap_or(&one.version);
-    let is_meant = |upload: &&&Listed| {
+    let is_meant = |upload: &&&IndexEntry| {
         upload.release() == version
             || translate(own, &one.version, upload.release()).as_deref() == Some(version)
     };

@@ -5,7 +5,7 @@ use super::upstream::{Origin, Upstream};
 use super::{Newer, Release};
 use crate::version::{branch, has_fixes, is_prerelease};
 use cairn_core::branches::is_on_branch;
-use cairn_fetch::index::{Listed, SourceIndex, compare, family, stable_release};
+use cairn_fetch::index::{IndexEntry, SourceIndex, compare, family, stable_release};
 
 /// The error says why it could not be checked.
 pub(super) fn newer(
@@ -19,15 +19,15 @@ pub(super) fn newer(
     if known.iter().all(|package| compare(package.release(), &upstream.version).is_lt()) {
         return Err("newer than Debian's indexes");
     }
-    let is_newer = |package: &&&Listed| compare(package.release(), &upstream.version).is_gt();
-    let objection_to = |package: &Listed| support.objection(&upstream.version, package.release());
+    let is_newer = |package: &&&IndexEntry| compare(package.release(), &upstream.version).is_gt();
+    let objection_to = |package: &IndexEntry| support.objection(&upstream.version, package.release());
     let objection = Some(newest).filter(is_newer).and_then(|newest| objection_to(newest));
     known.retain(|package| objection_to(package).is_none());
     // postgresql-15 says what its branch is.
     let named =
         named_branch(&upstream.name, &upstream.version).filter(|_| family(&upstream.name).ends_with('-'));
     let branch = support.branch(&upstream.version, named.unwrap_or(branch(&upstream.version)));
-    let on_branch: Vec<&Listed> =
+    let on_branch: Vec<&IndexEntry> =
         known.iter().copied().filter(|package| is_on_branch(package.release(), &branch)).collect();
     let mut others = known.iter().filter(is_newer).filter(|package| !on_branch.contains(package));
     let successor = others.find(|package| replaces_branch(package, upstream, &on_branch));
@@ -45,16 +45,16 @@ pub(super) fn newer(
 }
 
 /// All uploads of a project, the newest first, also under the names of its other branches.
-pub(super) fn uploads<'a>(index: &'a SourceIndex, upstream: &Upstream) -> Vec<&'a Listed> {
+pub(super) fn uploads<'a>(index: &'a SourceIndex, upstream: &Upstream) -> Vec<&'a IndexEntry> {
     let is_binary = upstream.origin == Origin::DebianBinary;
     let has_siblings = !is_binary && named_branch(&upstream.name, &upstream.version).is_some();
-    let is_sibling = |package: &Listed| {
+    let is_sibling = |package: &IndexEntry| {
         has_siblings
             && family(&package.name) == family(&upstream.name)
             && named_branch(&package.name, package.release()).is_some()
     };
     let of_kind = index.packages.iter().filter(|package| package.is_binary == is_binary);
-    let mut known: Vec<&Listed> =
+    let mut known: Vec<&IndexEntry> =
         of_kind.filter(|package| package.name == upstream.name || is_sibling(package)).collect();
     if has_siblings {
         // Each name has its own epochs.
@@ -71,7 +71,7 @@ fn named_branch<'a>(name: &'a str, version: &str) -> Option<&'a str> {
 }
 
 /// Whether a stable Debian has fixed the branch in use by moving to `package`, as from expat 2.8 to 2.9.
-fn replaces_branch(package: &Listed, upstream: &Upstream, on_branch: &[&Listed]) -> bool {
+fn replaces_branch(package: &IndexEntry, upstream: &Upstream, on_branch: &[&IndexEntry]) -> bool {
     let release = stable_release(&package.version);
     let is_maintained = on_branch.iter().any(|other| {
         let has_newer_fix =
@@ -87,14 +87,14 @@ fn replaces_branch(package: &Listed, upstream: &Upstream, on_branch: &[&Listed])
 }
 
 /// Among the uploads of one release, a security update has the patches that matter.
-pub(super) fn best_upload<'a>(known: &[&'a Listed], newest: &'a Listed) -> &'a Listed {
+pub(super) fn best_upload<'a>(known: &[&'a IndexEntry], newest: &'a IndexEntry) -> &'a IndexEntry {
     let mut same = known.iter().filter(|package| package.release() == newest.release());
     same.find(|package| has_fixes(&package.version)).unwrap_or(&newest)
 }
 
 /// Newer patches for the release in use. Those of a stable Debian are not exchanged for another suite's, whose
 /// higher number does not mean that they have the same fixes.
-fn newer_revision<'a>(known: &[&'a Listed], upstream: &Upstream) -> Option<&'a Listed> {
+fn newer_revision<'a>(known: &[&'a IndexEntry], upstream: &Upstream) -> Option<&'a IndexEntry> {
     let current = upstream.revision.as_deref()?;
     // The backport 1.2-1~bpo13+1 sorts before 1.2-1, but was made from it.
     let base = current.split_once("~bpo").map_or(current, |(base, _)| base);
@@ -135,7 +135,7 @@ mod tests {
     fn choose_with(support: Support<'_>, current: &str, uploads: &str) -> [String; 2] {
         let listed = |upload: &str| {
             let (name, version) = upload.split_once('_').expect("NAME_VERSION");
-            Listed { name: name.into(), version: version.into(), ..Listed::default() }
+            IndexEntry { name: name.into(), version: version.into(), ..IndexEntry::default() }
         };
         let index =
             SourceIndex { packages: uploads.split(' ').map(listed).collect(), ..SourceIndex::default() };

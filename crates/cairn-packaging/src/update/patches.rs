@@ -9,11 +9,11 @@ use crate::version::has_fixes;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_fetch::fetch::debian::spelled;
-use cairn_fetch::index::{Listed, SourceIndex, compare};
+use cairn_fetch::index::{IndexEntry, SourceIndex, compare};
 
 #[derive(Clone, Debug)]
 pub(super) struct Patches {
-    pub upload: Listed,
+    pub upload: IndexEntry,
     /// The path and hash of its `.debian.tar` file.
     pub pool: String,
     pub checksum: Digest,
@@ -40,7 +40,7 @@ pub(super) fn find(
     candidates.filter_map(|upload| read(packager, upload, definition)).max_by_key(|found| found.cves.len())
 }
 
-fn read(packager: &Packager<'_>, upload: &Listed, definition: &str) -> Option<Patches> {
+fn read(packager: &Packager<'_>, upload: &IndexEntry, definition: &str) -> Option<Patches> {
     let file = upload.files.iter().find(|file| file.name.contains(".debian.tar."))?;
     let (pool, checksum) = (upload.path(file), file.digest);
     let archive = packager.download(&spelled(&pool), &[], &checksum).ok();
@@ -126,7 +126,7 @@ mod tests {
     fn patches_are_applied_after_unpacking_or_left_to_a_person() {
         let (source, checksum) = (Digest::of(b"source"), Digest::of(b"patches"));
         let patches = Patches {
-            upload: Listed::default(),
+            upload: IndexEntry::default(),
             pool: "pool/x_1-2.debian.tar.xz".to_owned(),
             checksum,
             cves: vec!["CVE-2030-1111".to_owned()],

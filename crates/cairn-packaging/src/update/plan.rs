@@ -242,7 +242,7 @@ impl Planner<'_> {
         next: &mut Successor,
         old: &Download,
         old_pool: &str,
-        upload: &index::Listed,
+        upload: &index::IndexEntry,
         values: &[Pair],
     ) -> Result<()> {
         let role = |path| split_name(path).map(|(_, _, role)| role);

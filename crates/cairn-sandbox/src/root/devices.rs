@@ -11,7 +11,7 @@ use rustix::mount::{FsOpenFlags, fsconfig_set_string, fsopen};
 use super::{NO_EXEC, NO_SUID, READ_ONLY, attach, clone_mount, create, directory, point, veiled};
 use crate::owners;
 use crate::plan::Plan;
-use crate::step::{At, Failure, Step};
+use crate::step::{AtStep, Step, StepError};
 use crate::sys;
 use crate::text::Text;
 
@@ -26,7 +26,7 @@ pub const DEVICES: [(&CStr, u32, u32); 6] = [
 ];
 
 /// Mount and fill it.
-pub fn mount(plan: &Plan, stage: &OwnedFd, root: &OwnedFd) -> Result<OwnedFd, Failure> {
+pub fn mount(plan: &Plan, stage: &OwnedFd, root: &OwnedFd) -> Result<OwnedFd, StepError> {
     let memory = openat(stage, c"dev", directory(), Mode::empty()).at(Step::Dev)?;
     let dev = match plan.rootless.then(|| veiled(stage, &memory, stage, c"work")) {
         Some(Ok(veiled)) => veiled,

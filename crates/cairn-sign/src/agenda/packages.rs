@@ -8,7 +8,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
-use cairn_trust::directory::Found;
+use cairn_trust::directory::FoundSignatures;
 use cairn_trust::gate::{Accept, Gate};
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::people::{KeyKind, Role};
@@ -87,7 +87,7 @@ fn is_wanted(gate: &Gate, judge: &Judge, subject: &Subject) -> bool {
 struct Package<'a> {
     judge: &'a Judge,
     subject: &'a Subject,
-    found: &'a Found,
+    found: &'a FoundSignatures,
     /// What this machine got.
     built: Option<Digest>,
 }

@@ -2,8 +2,8 @@
 //! while the newest lacks signatures, the one before it counts.
 
 use super::{
-    DirectoryError, Evidence, Found, KnownRoot, Result, Trust, TrustFiles, read_root, root_directory,
-    root_signers, root_versions,
+    DirectoryError, Evidence, FoundSignatures, KnownRoot, Result, Trust, TrustFiles, read_root,
+    root_directory, root_signers, root_versions,
 };
 use crate::envelope::Keyring;
 use crate::policy::Algorithms;
@@ -110,7 +110,7 @@ impl Trust {
     }
 
     fn root_signers(&self, root: &Root) -> Result<Signers> {
-        let found = Found::read(
+        let found = FoundSignatures::read(
             &self.evidence,
             &root_directory(root.version),
             &self.keyring,
@@ -130,7 +130,7 @@ pub fn first_version(
 ) -> Result<i64> {
     for version in 1..newest {
         let (root, _) = read_root(evidence, version)?;
-        let found = Found::read(evidence, &root_directory(version), keyring, algorithms)?;
+        let found = FoundSignatures::read(evidence, &root_directory(version), keyring, algorithms)?;
         if (roots::signers(&root, &root_signers(&found, &root, keyring)) + found.bad.len()) as i64
             >= root.threshold
         {

@@ -13,7 +13,7 @@ use std::sync::{Arc, OnceLock};
 
 /// The good signatures of one directory, and the files that are not.
 #[derive(Debug, Default)]
-pub struct Found {
+pub struct FoundSignatures {
     pub signed: Vec<Signed>,
     /// The bytes of each good file, by name, for other clients. Entries of sets have none.
     pub files: BTreeMap<String, Vec<u8>>,
@@ -21,14 +21,14 @@ pub struct Found {
     pub bad: Vec<(String, EnvelopeError)>,
 }
 
-impl Found {
+impl FoundSignatures {
     pub fn read(
         evidence: &Evidence,
         directory: &str,
         keyring: &Keyring,
         algorithms: &Algorithms,
-    ) -> Result<Found> {
-        let mut found = Found::default();
+    ) -> Result<FoundSignatures> {
+        let mut found = FoundSignatures::default();
         for name in limited_names(evidence, directory)? {
             let bytes = evidence.read(&format!("{directory}/{name}"), MAX_FILE)?;
             match keyring.open(&bytes, algorithms, &name) {
@@ -63,12 +63,12 @@ struct Sets {
 #[derive(Debug, Default)]
 pub(super) struct Cache {
     sets: OnceLock<std::result::Result<Sets, String>>,
-    preloaded: OnceLock<BTreeMap<String, Arc<Found>>>,
+    preloaded: OnceLock<BTreeMap<String, Arc<FoundSignatures>>>,
 }
 
 impl Trust {
     /// What people say of one definition of a package, in either form.
-    pub fn signatures(&self, name: &Name, definition: &Digest) -> Result<Arc<Found>> {
+    pub fn signatures(&self, name: &Name, definition: &Digest) -> Result<Arc<FoundSignatures>> {
         let directory = signature_directory(name, definition);
         if let Some(found) = self.cache.preloaded.get().and_then(|all| all.get(&directory)) {
             return Ok(found.clone());
@@ -91,7 +91,7 @@ impl Trust {
     }
 
     /// The signatures in `snapshots/NUMBER`.
-    pub fn snapshot(&self, number: i64) -> Result<Found> {
+    pub fn snapshot(&self, number: i64) -> Result<FoundSignatures> {
         self.open_all(&format!("snapshots/{number}"))
     }
 
@@ -113,8 +113,8 @@ impl Trust {
     }
 
     /// The signatures in any directory.
-    pub fn open_all(&self, directory: &str) -> Result<Found> {
-        Found::read(&self.evidence, directory, &self.keyring, &self.policy.algorithms)
+    pub fn open_all(&self, directory: &str) -> Result<FoundSignatures> {
+        FoundSignatures::read(&self.evidence, directory, &self.keyring, &self.policy.algorithms)
     }
 
     fn sets(&self) -> Result<&Sets> {

@@ -2,7 +2,7 @@
 
 use super::write::SIMPLE_SIGNING;
 use super::{
-    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, Named, Opinion, Reinstatement,
+    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, ObjectionRef, Opinion, Reinstatement,
     Reproducer, Reproduction, Root, Settlement, Snapshot, Statement, Withdrawal,
 };
 use cairn_core::digest::Digest;
@@ -334,12 +334,12 @@ fn snapshot(s: &Object<'_>) -> Result<Snapshot> {
 }
 
 /// The objections of a snapshot: at least one, or the member would not be there.
-fn named(s: &Object<'_>) -> Result<Vec<Named>> {
+fn named(s: &Object<'_>) -> Result<Vec<ObjectionRef>> {
     let mut all = Vec::new();
     for value in s.list("objections")? {
         let names = ["definition", "platform", "person", "statement"];
         let o = Object::exactly("cairn.objections", value, &names)?;
-        all.push(Named {
+        all.push(ObjectionRef {
             definition: o.digest("definition")?,
             platform: o.text("platform")?.to_owned(),
             person: o.text("person")?.to_owned(),

@@ -3,7 +3,7 @@
 use crate::args::Seeds;
 use crate::output::{Output, count, print_json};
 use cairn_build::seeds::generated::Records;
-use cairn_build::seeds::{Below, Opaque, below, sum};
+use cairn_build::seeds::{Ancestry, Opaque, below, sum};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::json::Value;
 use cairn_core::platform::Platform;
@@ -17,7 +17,7 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
     if workspace.platform() == Platform::Arm64 {
         below.add_cross(tree, &workspace.on(Platform::Amd64).tree().cloned().unwrap_or_default())?;
     }
-    let Below { found, definitions } = workspace.seeds_through_pins(below)?;
+    let Ancestry { found, definitions } = workspace.seeds_through_pins(below)?;
     let records = if workspace.application().is_none() { Records::open(workspace.root()?)? } else { None };
     let packages = definitions.keys().filter_map(|name| tree.packages.get(name));
     let unchecked = records.map(|records| records.unchecked(packages)).transpose()?;

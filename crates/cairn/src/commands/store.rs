@@ -2,7 +2,7 @@
 
 use crate::args::{Fsck, Gc};
 use crate::output::{Output, count, print_json, size, visible};
-use cairn_build::gc::Policy;
+use cairn_build::gc::Retention;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::Value;
 use cairn_core::store::Examined;
@@ -40,7 +40,7 @@ pub fn fsck(workspace: &Workspace, args: &Fsck, output: Output) -> Result<()> {
 /// Removes what no package tree that uses the store needs as it is now.
 pub fn gc(workspace: Workspace, args: &Gc, output: Output) -> Result<()> {
     let policy =
-        Policy { dry_run: args.dry_run, keep_days: args.keep_days, forget_missing: args.forget_missing };
+        Retention { dry_run: args.dry_run, keep_days: args.keep_days, forget_missing: args.forget_missing };
     let freed = workspace.collect_garbage(&policy)?;
     if output.json {
         let number = |n: u64| Value::Number(i64::try_from(n).unwrap_or(i64::MAX));

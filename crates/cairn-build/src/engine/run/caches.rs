@@ -16,7 +16,7 @@ use crate::owner::{LinkOwners, Ownership};
 use crate::steps::Key;
 
 /// A cache that a later RUN mounts again.
-pub struct Kept<'a> {
+pub struct KeptCache<'a> {
     id: &'a str,
     pub target: &'a str,
     tree: Digest,
@@ -30,7 +30,7 @@ impl Build<'_> {
         &mut self,
         op: &'a plan::Run,
         key: Digest,
-    ) -> Result<(Digest, Vec<Kept<'a>>), Cause> {
+    ) -> Result<(Digest, Vec<KeptCache<'a>>), Cause> {
         let later = || self.plan.stages.iter().flat_map(|stage| &stage.steps).skip(self.index);
         let is_used_later = |id| {
             later().any(|step| matches!(&step.op, Op::Run(run) if caches(run).any(|(other, _)| other == id)))
@@ -40,10 +40,14 @@ impl Build<'_> {
         if wanted.is_empty() || self.package.source.application.is_none() {
             return Ok((key, Vec::new()));
         }
-        let kept = |step: &Digest| -> Vec<Kept<'a>> {
+        let kept = |step: &Digest| -> Vec<KeptCache<'a>> {
             wanted
                 .iter()
-                .map(|(id, mount)| Kept { id, target: &mount.target, tree: derived(step, &mount.target) })
+                .map(|(id, mount)| KeptCache {
+                    id,
+                    target: &mount.target,
+                    tree: derived(step, &mount.target),
+                })
                 .collect()
         };
         let (engine, pointer) = (self.package.engine, derived(&key, "last execution"));
@@ -70,7 +74,12 @@ impl Build<'_> {
     }
 
     /// Stores what `user` left in the directory that was mounted.
-    pub(super) fn keep_cache(&self, cache: &Kept<'_>, place: &Path, user: (u32, u32)) -> Result<(), Cause> {
+    pub(super) fn keep_cache(
+        &self,
+        cache: &KeptCache<'_>,
+        place: &Path,
+        user: (u32, u32),
+    ) -> Result<(), Cause> {
         let (trees, mut links) = (&self.package.engine.trees, LinkOwners::new());
         if trees.ownership() == Ownership::Logical {
             ownership::write_down(place, user, &mut links)?;

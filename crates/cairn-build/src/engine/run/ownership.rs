@@ -10,7 +10,7 @@ use std::path::Path;
 use cairn_core::digest::Digest;
 use cairn_core::store::Store;
 use cairn_core::tar::Owners;
-use cairn_sandbox::Below;
+use cairn_sandbox::LowerMetadata;
 
 use crate::chain::Chain;
 use crate::error::Cause;
@@ -23,8 +23,8 @@ use crate::view::View;
 const SPECIAL: u32 = 0o6000;
 
 /// What the sandbox has to know of the files of `chain`, which `view` shows, for a command of `uid`.
-pub fn below(store: &Store, chain: &Chain, view: &View, uid: u32) -> Result<Below, Cause> {
-    let mut below = Below::default();
+pub fn below(store: &Store, chain: &Chain, view: &View, uid: u32) -> Result<LowerMetadata, Cause> {
+    let mut below = LowerMetadata::default();
     for tree in chain.trees() {
         if let Owners::Logical { others, .. } = store.tree_owners(&tree.id)? {
             for (path, owner) in others.into_iter().filter(|(_, owner)| *owner != (0, 0)) {
