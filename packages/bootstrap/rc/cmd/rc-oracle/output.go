@@ -47,7 +47,10 @@ func (w *workspace) compareIR(pattern, _ string) error {
 				return err
 			}
 			result := suite.Result{Status: suite.Passed}
-			if err := pair.Compare(test.Path, "--emit=llvm-ir", fmt.Sprint("--edition=", test.Edition)); err != nil {
+			switch err := pair.Compare(test.Path, "--emit=llvm-ir", fmt.Sprint("--edition=", test.Edition)); {
+			case errors.Is(err, output.ErrRefused):
+				result = suite.Result{Status: suite.NotCompiled, Message: err.Error()}
+			case err != nil:
 				result = suite.Result{Status: suite.Wrong, Message: err.Error()}
 				difference = errors.New("the first rustc differs from the model")
 			}

@@ -15,6 +15,9 @@ import (
 // Pair is the first rustc and the model, with the standard library that both use.
 type Pair struct{ First, Model, Sysroot string }
 
+// ErrRefused means that there are no files to compare.
+var ErrRefused = errors.New("both compilers fail with the same messages")
+
 // Compare fails unless both compilers accept these arguments, print the same warnings and write the same files.
 func (p Pair) Compare(arguments ...string) error {
 	scratch, err := os.MkdirTemp("", "rc-output-")
@@ -23,15 +26,16 @@ func (p Pair) Compare(arguments ...string) error {
 	}
 	defer os.RemoveAll(scratch)
 	first, model := filepath.Join(scratch, "first"), filepath.Join(scratch, "model")
-	theirs, err := p.compile(p.Model, model, arguments)
-	if err != nil {
-		return fmt.Errorf("the model fails: %w; %s", err, theirs)
-	}
-	ours, err := p.compile(p.First, first, arguments)
-	if err != nil {
-		return fmt.Errorf("the first rustc fails: %w; %s", err, ours)
-	}
-	if !bytes.Equal(ours, theirs) {
+	theirs, theirErr := p.compile(p.Model, model, arguments)
+	ours, ourErr := p.compile(p.First, first, arguments)
+	switch {
+	case theirErr != nil && ourErr != nil && bytes.Equal(ours, theirs):
+		return fmt.Errorf("%w; %s", ErrRefused, ours)
+	case theirErr != nil:
+		return fmt.Errorf("the model fails: %w; %s", theirErr, theirs)
+	case ourErr != nil:
+		return fmt.Errorf("the first rustc fails: %w; %s", ourErr, ours)
+	case !bytes.Equal(ours, theirs):
 		return fmt.Errorf("the warnings differ; %s", ours)
 	}
 	_, _, err = CompareFiles(first, model, "*")
