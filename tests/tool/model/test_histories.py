@@ -20,3 +20,6 @@ class Histories(unittest.TestCase):
 
     def test_a_root_in_force_is_restored_after_a_late_proposal_overwrites_it(self) -> None:
         histories.play(427)
+
+    def test_a_fix_for_an_image_that_was_disputed_before_its_release_gets_built(self) -> None:
+        histories.play(489)

@@ -116,16 +116,23 @@ impl Package<'_> {
         let withdrawn =
             self.judge.named.iter().filter_map(|one| Some((one.definition, one.withdrawn_image()?)));
         let pairs: Vec<(Digest, Digest)> = released.chain(withdrawn).collect();
+        let disputes = self.judge.disputed(&self.question(image)).unwrap_or_default();
+        let is_disputed_elsewhere = disputes.iter().any(|(question, _)| question.definition != definition);
         let needed = self.judge.trust.policy.group(self.subject.name.group()).reproducers as usize;
         let recorded = Recorded {
             built_equal: self.built.map(|built| built == image),
             is_claimed: pairs.contains(&(definition, image)) || self.voters(image) > 0,
-            is_mismatched: pairs.iter().any(|pair| (pair.0 == definition) != (pair.1 == image)),
+            is_mismatched: is_disputed_elsewhere
+                || pairs.iter().any(|pair| (pair.0 == definition) != (pair.1 == image)),
             is_outvoted: self
                 .built
                 .is_some_and(|built| self.voters(built) >= needed.max(self.voters(image) + 1)),
         };
         recorded.is_outdated()
+    }
+
+    fn question(&self, image: Digest) -> Question {
+        Question { named: self.judge.named.clone(), ..self.subject.question(image, self.judge.now) }
     }
 
     /// How many people say that the definition gave them this image.
@@ -157,8 +164,7 @@ impl Package<'_> {
         if verdict.status() == Status::Withdrawn && verdict.is_inherited() {
             return Vec::new();
         }
-        let question =
-            Question { named: self.judge.named.clone(), ..self.subject.question(image, self.judge.now) };
+        let question = self.question(image);
         let mut needs = Vec::new();
         if let Some(me) = me
             && self.built.is_some_and(|built| built != image)

@@ -8,7 +8,7 @@ pub struct Recorded {
     pub built_equal: Option<bool>,
     /// A snapshot lists the two together, or somebody has voted for them.
     pub is_claimed: bool,
-    /// A snapshot or a withdrawal has the image or the definition with another partner.
+    /// A snapshot, withdrawal or dispute has the image or the definition with another partner.
     pub is_mismatched: bool,
     /// As many people as the policy needs got this machine's image, and fewer got the recorded one.
     pub is_outvoted: bool,
