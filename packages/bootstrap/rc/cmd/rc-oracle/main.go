@@ -23,7 +23,7 @@ const usage = `Usage:
   tools/rc/progress first                              build the first rustc with rc, and print its version
   tools/rc/progress std RUSTC                          build the unpatched standard library
   tools/rc/progress cargo RUSTC                        build that library and cargo, and run a small project with them
-  tools/rc/progress stage1 RUSTC                       do the same, and then run x.py's stage 1
+  tools/rc/progress stage1 RUSTC                       build x.py's stage 1 with them, and run the project with it
   tools/rc/compare hello                               compare the first rustc's hello world with the model's
   tools/rc/compare ir [OPTIONS] [PATTERN]              compare their LLVM IR for the run-pass tests not yet compared
   tools/rc/compare libraries                           build the standard library with both, and compare it

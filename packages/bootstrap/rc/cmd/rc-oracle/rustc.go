@@ -88,7 +88,7 @@ func (w *workspace) buildCargo(name, _ string) error {
 }
 
 // runProject tries a toolchain on a copy of oracle/testdata/project.
-func (w *workspace) runProject(name string) error {
+func (w *workspace) runProject(name string, variables ...string) error {
 	scratch, err := os.MkdirTemp("", "rc-project-")
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func (w *workspace) runProject(name string) error {
 	if err := os.CopyFS(scratch, os.DirFS(filepath.Join(w.module, "oracle/testdata/project"))); err != nil {
 		return err
 	}
-	return w.runWithToolchain(name, scratch, "cargo", "run", "--release", "--quiet")
+	return w.runWithToolchain(name, scratch, append(variables, "cargo", "run", "--release", "--quiet")...)
 }
 
 // runWithToolchain runs a command without the user's settings for Rust. Its first words may set variables.

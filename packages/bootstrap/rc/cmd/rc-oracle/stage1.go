@@ -18,9 +18,12 @@ cp -a "$0" "$1.new"
 for fix in "$2"/patches/*; do patch --quiet -p1 -d "$1.new" -i "$fix"; done
 mv "$1.new" "$1"`
 
+// buildStage1 keeps a toolchain that an earlier compiler has built, because a new std makes x.py start from nothing.
 func (w *workspace) buildStage1(name, _ string) error {
-	if err := w.buildCargo(name, ""); err != nil {
-		return err
+	if _, err := os.Stat(w.path("stage0", name, "bin/cargo")); err != nil {
+		if err := w.buildCargo(name, ""); err != nil {
+			return err
+		}
 	}
 	recipe, source := filepath.Join(w.module, "../../core/rust-build"), w.path("stage0", name+"-stage1")
 	if err := runVisibly("sh", "-ec", copySource, w.path("upstream"), source, recipe); err != nil {
@@ -29,9 +32,12 @@ func (w *workspace) buildStage1(name, _ string) error {
 	if err := w.configure(recipe, source, w.path("stage0", name, "bin")); err != nil {
 		return err
 	}
-	err := w.runWithToolchain(name, source,
-		"CFLAGS=-O2", "CXXFLAGS=-O2", "LD_LIBRARY_PATH="+w.path("llvm/usr/lib/x86_64-linux-gnu"),
+	libraries := "LD_LIBRARY_PATH=" + w.path("llvm/usr/lib/x86_64-linux-gnu")
+	err := w.runWithToolchain(name, source, libraries, "CFLAGS=-O2", "CXXFLAGS=-O2",
 		"python3", "x.py", "build", "--stage=1", "compiler/rustc", "library")
+	if err == nil {
+		err = w.runProject(name, libraries, "RUSTC="+filepath.Join(source, "build/host/stage1/bin/rustc"))
+	}
 	return w.recordOutcome("stage1", name, err)
 }
 
