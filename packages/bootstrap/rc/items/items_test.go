@@ -33,6 +33,12 @@ func expect(t *testing.T, ask func(*Table, *defs.Def) any, cases map[string]stri
 	}
 }
 
+func TestANestedImplTraitIsNumberedFirst(t *testing.T) {
+	expect(t, func(table *Table, def *defs.Def) any { return table.Signature(def).Args[0].Index }, map[string]string{
+		"fn it(_: impl Iterator<Item = impl Copy>) {}": "1",
+	})
+}
+
 func TestWrittenTypesMeanWhatTheyDoInRustc(t *testing.T) {
 	expect(t, func(table *Table, def *defs.Def) any { return table.Signature(def) }, map[string]string{
 		"struct S<A, B = [A; 2]>(A, B); fn it(_: S<u8>) {}":               "fn(S<u8, [u8; 2]>)",

@@ -164,11 +164,12 @@ func (w *interior) node(node syntax.Node) syntax.Node {
 	case *syntax.Field:
 		w.at.owner = w.field(node)
 	case *syntax.ImplType:
-		if owner == w.inParams {
+		if owner == w.inParams { // As in rustc, it comes after any `impl Trait` in its bounds.
+			w.visitor.Children(node)
 			adopt(&owner.Params, w.define(defs.TypeParam, "", node))
-		} else {
-			w.at.owner = w.define(defs.Opaque, "", node)
+			return node
 		}
+		w.at.owner = w.define(defs.Opaque, "", node)
 	case *syntax.ClosureExpr:
 		w.at.owner = w.define(defs.Closure, "", node)
 	case *syntax.ConstBlockExpr:
