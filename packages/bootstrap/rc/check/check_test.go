@@ -162,6 +162,7 @@ func TestImplicitStepsAreSpelledOut(t *testing.T) {
 		{`let s: S; let f = || s; f();`, "call_once Var Tuple"},
 		{`let mut n = 0; let f = Smart(|| n = 1); f();`, "call_mut Borrow Deref deref_mut Borrow Var Tuple"},
 		{`let a: &[u8]; let i = any(); a[i];`, "Index Deref Var Var"},
+		{`impl PartialEq for *const S {} let p: *const S; let r: &S; p == r;`, "eq Borrow Var Borrow Borrow Deref Var"},
 		{`impl PartialEq for S {} let s: S; s != s;`, "ne Borrow Var Borrow Var"},
 		{`Some(-1 < 2);`, "Adt Binary Literal Literal"},
 	} {

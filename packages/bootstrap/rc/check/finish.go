@@ -99,13 +99,14 @@ func (b *body) finishExpr(e *thir.Expr) {
 	}
 }
 
+// finishOperator looks at the right side before its coercion, as rustc does, so `pointer == &x` is a call.
 func (b *body) finishOperator(o *operator) thir.ExprKind {
+	if b.final(o.left, o.left.Type).IsScalar() && (o.right == nil || b.final(o.right, o.uncoerced).IsScalar()) {
+		return o.builtin()
+	}
 	operands := []*thir.Expr{o.left, o.right}
 	if o.right == nil {
 		operands = operands[:1]
-	}
-	if !slices.ContainsFunc(operands, func(e *thir.Expr) bool { return !b.final(e, e.Type).IsScalar() }) {
-		return o.builtin()
 	}
 	if o.assigns || o.compares() {
 		operands[0] = borrowed(o.left, o.assigns)

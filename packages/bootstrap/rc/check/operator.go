@@ -14,6 +14,7 @@ type operator struct {
 	assigns     bool
 	callee      *thir.Expr
 	left, right *thir.Expr
+	uncoerced   *types.Type // The type of the right side as it is written.
 }
 
 // operatorMethods names each operator's method. Except for comparisons, the trait's lang item has the same name.
@@ -91,7 +92,9 @@ func (b *body) assignOp(e *syntax.AssignOpExpr) *thir.Expr {
 func (b *body) rightOperand(at syntax.Node, o *operator, e syntax.Expr) (result, builtin *types.Type) {
 	left, right := o.left.Type, b.infer.NewVar()
 	result = b.requireOperator(at, o, left, right)
-	o.right = b.coerced(e, right)
+	o.right = b.expr(e, hasType(right))
+	o.uncoerced = o.right.Type
+	b.coerce(o.right, b.resolve(right))
 	return result, b.builtinResult(o, behindSharedRef(left), behindSharedRef(b.resolve(right)))
 }
 
