@@ -71,6 +71,7 @@ var inferenceExamples = []struct{ rule, statements, typeOfX string }{
 	{"a sized variable unsizes", `let mut x; loop { let _: &dyn Name = &x; x = S { a: 1 }; }`, "S"},
 	{"earlier branches are coerced again", `let x = if true { &[1u8] } else { any::<&[u8]>() };`, "&[u8]"},
 	{"different functions become pointers", `let x = [one, || 2];`, "[fn() -> u8; 2]"},
+	{"a result binds no lifetime", `impl<T> Name for fn() -> T {} let x = any::<fn() -> &'static S>().name();`, "u8"},
 	{"a method can need Send", `let x = Smart((1u8,)).name();`, "()"},
 	{"a parameter is not Send", `fn f<T>(t: T) { let x = Smart((t,)).name(); }`, "u8"},
 	{"unless a bound says so", `fn f<T: Send>(t: T) { let x = Smart((t,)).name(); }`, "()"},
@@ -185,6 +186,8 @@ func TestBodiesThatCannotBeTypedAreReportedEveryTime(t *testing.T) {
 		{`any::<S>() as u8;`, "cannot cast `S` to `u8`"},
 		{`one() = 1;`, "expected a tuple struct or tuple variant"},
 		{`macro m($T:ident $a:ident) { struct $T { a: u8, $a: u16 } } m!(T a); any::<T>().a;`, "only by hygiene"},
+		{`impl Name for fn(&'static u8) {} any::<fn(&u8)>().name();`, "depends on lifetimes"},
+		{`impl<T> Smart<fn(T)> { fn f(&self) {} } any::<Smart<fn(&u8)>>().f();`, "depends on lifetimes"},
 		{`async {};`, "is not supported"},
 	} {
 		checker, crate := load(t, example.statements)

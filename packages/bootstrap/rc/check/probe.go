@@ -5,6 +5,7 @@ package check
 import (
 	"rc/defs"
 	"rc/items"
+	"rc/solve"
 	"rc/syntax"
 	"rc/types"
 )
@@ -196,6 +197,7 @@ func (p *probe) applies(c candidate, self *types.Type) (ok bool) {
 			return
 		case parent.Kind == defs.Impl:
 			p.infer.RequirePredicates(p.name, parent, args)
+			solve.CheckHeader(parent, types.Args{declared}, types.Args{p.infer.Resolve(self)})
 			if !p.isPath { // An inherent method does not apply if its result names an impl that does not exist.
 				p.infer.Normalize(p.name, p.items.Signature(c.item).Result().Subst(args))
 			}

@@ -73,6 +73,9 @@ func (in *Infer) assemble(goal types.Predicate) (candidates []candidate) {
 	for _, impl := range in.Solver.Items.Impls(goal, in.Env.crate) {
 		if !items.IsDefault(impl.Def) && !in.lacksFnPointer(impl, goal) &&
 			in.would(func() bool { _, ok := in.matchImpl(impl, goal); return ok }) {
+			if !in.Env.reveal { // After type checking, the methods are already chosen.
+				CheckHeader(impl.Def, impl.Args, goal.Args)
+			}
 			candidates = append(candidates, candidate{source: fromImpl, impl: impl})
 		}
 	}
