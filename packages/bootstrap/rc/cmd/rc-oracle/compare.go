@@ -83,13 +83,15 @@ func (w *workspace) compareTypes(list, name string) error {
 				ours = append(ours, def)
 			}
 		}
-		c := rows.Comparison{Findings: found, Context: w.context, Renames: rows.FindRenames(crate)}
+		c := rows.Comparison{
+			Findings: found, Items: w.session.Items, Renames: rows.FindRenames(crate), Context: w.context,
+		}
 		c.Run(theirs, ours, name == "", func(def *defs.Def) (body *thir.Body, failure *syntax.Error) {
 			failure = driver.Guard(func() { body = w.session.Typed(def) })
 			return body, failure
 		})
-		note := fmt.Sprintf("%d differ, %d fail, %d are missing; %d derived ones only type-check",
-			c.Differing, c.Failing, c.Missing, c.Uncompared)
+		note := fmt.Sprintf("%d differ harmlessly, %d otherwise, %d fail, %d are missing; %d derived ones only type-check",
+			c.Harmless, c.Differing, c.Failing, c.Missing, c.Uncompared)
 		return count{c.Agreeing, c.Total(), note}, nil
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"rc/defs"
+	"rc/items"
 	"rc/oracle/tally"
 	"rc/syntax"
 	"rc/thir"
@@ -16,17 +17,21 @@ import (
 // Comparison counts in rustc's bodies. If an item differs, so do all its closures.
 type Comparison struct {
 	Findings tally.Tally
+	Items    *items.Table
 	Renames  Renames
 	Context  int // How many rows to show before and after an item's first difference.
 
 	Agreeing, Differing, Failing, Missing int
+	Harmless                              int // They differ only as harmless.go allows.
 	Uncompared                            int // rc's derived methods, which only have to pass its type check.
 
 	unpaired map[string][]*Item // rustc's items, by key.
 }
 
 // Total is the number of bodies that were compared.
-func (c *Comparison) Total() int { return c.Agreeing + c.Differing + c.Failing + c.Missing }
+func (c *Comparison) Total() int {
+	return c.Agreeing + c.Harmless + c.Differing + c.Failing + c.Missing
+}
 
 // Checker returns the typed tree of a definition, or why it has none.
 type Checker func(*defs.Def) (*thir.Body, *syntax.Error)
@@ -45,8 +50,8 @@ func (c *Comparison) Run(theirs []*Item, ours []*defs.Def, all bool, typed Check
 		c.unpaired[item.Key] = append(c.unpaired[item.Key], item)
 	}
 	var differing, failing []outcome
-	p := printer{}
-	for _, def := range ours {
+	p := newPrinter(c.Items)
+	for _, def := range derivedLast(ours) {
 		if constant, ok := def.Node.(*syntax.AnonConst); ok && (isLiteral(constant) || c.unpaired[keyOf(def)] == nil) {
 			continue
 		}
@@ -81,6 +86,19 @@ func isDerived(def *defs.Def) bool {
 	return derivedMethods[def.Name] != "" && def.Parent.Attrs.Has("automatically_derived") || isDerived(def.Parent)
 }
 
+// derivedLast keeps a derived method from being paired with rustc's item for a written one that has the same rows.
+func derivedLast(all []*defs.Def) []*defs.Def {
+	var written, derived []*defs.Def
+	for _, def := range all {
+		if isDerived(def) {
+			derived = append(derived, def)
+		} else {
+			written = append(written, def)
+		}
+	}
+	return append(written, derived...)
+}
+
 func (c *Comparison) take(key string, index int) *Item {
 	item := c.unpaired[key][index]
 	c.unpaired[key] = slices.Delete(c.unpaired[key], index, index+1)
@@ -89,7 +107,7 @@ func (c *Comparison) take(key string, index int) *Item {
 
 func (c *Comparison) takeEqual(ours *Item) bool {
 	for i, theirs := range c.unpaired[ours.Key] {
-		if len(theirs.Rows) == len(ours.Rows) && c.firstDifference(theirs, ours) == len(ours.Rows) {
+		if slices.EqualFunc(theirs.Rows, ours.Rows, func(a, b Row) bool { return c.Renames.agree(a.Fact, b.Fact) }) {
 			c.Agreeing += c.take(ours.Key, i).Bodies()
 			return true
 		}
@@ -121,6 +139,8 @@ func (c *Comparison) report(o outcome) {
 		theirs = c.takeNearest(o.Item)
 	}
 	switch {
+	case theirs != nil && c.isHarmless(theirs, o):
+		c.Harmless += theirs.Bodies()
 	case o.failure != nil:
 		c.Failing++
 		if theirs != nil {
@@ -139,12 +159,23 @@ func (c *Comparison) report(o outcome) {
 	}
 }
 
-func (c *Comparison) firstDifference(a, b *Item) int {
-	i := 0
-	for i < len(a.Rows) && i < len(b.Rows) && c.Renames.agree(a.Rows[i].Fact, b.Rows[i].Fact) {
-		i++
+func (c *Comparison) isHarmless(theirs *Item, ours outcome) bool {
+	if ours.failure != nil {
+		return refused[ours.Key]
 	}
-	return i
+	return c.firstDifference(theirs, ours.Item) == max(len(theirs.Rows), len(ours.Rows))
+}
+
+// firstDifference passes over harmless differences, so that they hide no other.
+func (c *Comparison) firstDifference(theirs, ours *Item) int {
+	common := min(len(theirs.Rows), len(ours.Rows))
+	for i := range common {
+		a, b := theirs.Rows[i].Fact, ours.Rows[i].Fact
+		if !c.Renames.agree(a, b) && !c.Renames.capturesReferent(a, b) {
+			return i
+		}
+	}
+	return common
 }
 
 func (item *Item) row(i int) Row {

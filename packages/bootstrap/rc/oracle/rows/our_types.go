@@ -4,9 +4,11 @@ package rows
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"rc/defs"
+	"rc/items"
 	"rc/types"
 )
 
@@ -21,8 +23,13 @@ func pathOf(def *defs.Def) string {
 	return pathOf(def.Parent) + "::" + def.Name
 }
 
-// printer turns rc's trees into nodes. It remembers the text of each type.
-type printer map[*types.Type]string
+// printer turns rc's trees into nodes.
+type printer struct {
+	table *items.Table
+	texts map[*types.Type]string
+}
+
+func newPrinter(table *items.Table) printer { return printer{table, map[*types.Type]string{}} }
 
 func (p printer) types(list types.Args) (texts []string) {
 	for _, t := range list {
@@ -32,10 +39,26 @@ func (p printer) types(list types.Args) (texts []string) {
 }
 
 func (p printer) typ(t *types.Type) string {
-	if p[t] == "" {
-		p[t] = typeText(t, p.types(t.Args))
+	if p.texts[t] == "" {
+		p.texts[t] = typeText(t, p.types(slices.Concat(t.Args, p.impliedBindings(t))))
 	}
-	return p[t]
+	return p.texts[t]
+}
+
+// impliedBindings returns the associated types that a trait object's supertraits fix. rustc stores them in the type,
+// and rc derives them when it needs them.
+func (p printer) impliedBindings(t *types.Type) (implied types.Args) {
+	if t.Kind != types.Dyn {
+		return nil
+	}
+	for _, bound := range p.table.ObjectBounds(t) {
+		part := types.Predicate{Def: bound.Def, Args: bound.Args[1:], Equals: bound.Equals}.Key()
+		mentionsSelf := part.Any(func(inner *types.Type) bool { return inner == t })
+		if bound.Equals != nil && bound.Self() == t && !mentionsSelf && !slices.Contains(t.Args, part) {
+			implied = append(implied, part)
+		}
+	}
+	return implied
 }
 
 func typeText(t *types.Type, args []string) string {
