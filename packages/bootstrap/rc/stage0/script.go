@@ -31,7 +31,7 @@ func (t *Toolchain) runScript(script *crates.Spec, compilation *rule.Rule) error
 			"SQLITE3_LIB_DIR="+t.stubs(), "SQLITE3_NO_PKG_CONFIG=1"),
 	}
 	r.Run = func(command *exec.Cmd) error {
-		cfgs, err := exec.Command(t.path("bin/rustc"), "--print=cfg", "-O", "-Ctarget-feature=-crt-static").Output()
+		cfgs, err := exec.Command(t.path("bin/rustc"), "--print=cfg", "-O").Output()
 		if err := errors.Join(err, os.MkdirAll(directory, 0o755)); err != nil {
 			return fmt.Errorf("cannot prepare the build script: %w", err)
 		}

@@ -2,6 +2,7 @@ package stage0
 
 import (
 	"errors"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -62,5 +63,18 @@ func TestABuildScriptsDirectivesReachRustc(t *testing.T) {
 	applyDirectives("cargo:rustc-cfg=a=\"b\"\nrustc-cfg=c\ncargo::rustc-link-lib=static=d\ncargo:rustc-env=E=f\n", &r)
 	if got := strings.Join(append(r.Environment, r.Arguments...), " "); got != `E=f --cfg=a="b" -lstatic=d` {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestRustcAlwaysGetsOneSysrootAndLinksDynamically(t *testing.T) {
+	toolchain := &Toolchain{Rustc: "echo", Output: t.TempDir()}
+	if err := toolchain.writeWrapper(); err != nil {
+		t.Fatal(err)
+	}
+	for given, want := range map[string]string{"a": "a --sysroot=" + toolchain.Output, "--sysroot=b": "--sysroot=b"} {
+		got, err := exec.Command(toolchain.path("bin/rustc"), given).Output()
+		if string(got) != want+" -Ctarget-feature=-crt-static\n" || err != nil {
+			t.Errorf("%s: got %q, %v", given, got, err)
+		}
 	}
 }

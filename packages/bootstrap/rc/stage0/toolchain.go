@@ -75,13 +75,15 @@ func (t *Toolchain) BuildCargo(table []*crates.Spec) (int, error) {
 	})
 }
 
+// writeWrapper makes every program dynamic, because this std lacks the startup files and the unwinder of static ones.
+// Those are the default on musl, and `cargo --target` does not apply RUSTFLAGS to build scripts.
 func (t *Toolchain) writeWrapper() error {
 	const text = `#!/bin/sh
 case " $*" in
 *" --sysroot"*) ;;
 *) set -- "$@" --sysroot=%s ;;
 esac
-exec %s "$@"
+exec %s "$@" -Ctarget-feature=-crt-static
 `
 	quote := func(path string) string { return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'" }
 	if err := os.MkdirAll(t.path("bin"), 0o755); err != nil {
@@ -142,7 +144,7 @@ func (t *Toolchain) compilation(crate *crates.Spec, deps []*crates.Spec, directo
 		t.path("bin/rustc"), crate.Root, "--crate-name=" + crate.Name, "--crate-type=" + crate.Kind,
 		fmt.Sprint("--edition=", crate.Edition), "--emit=link=" + output, "--emit=dep-info=" + output + ".d",
 		"--out-dir=" + directory, "-Ldependency=" + directory, "--cap-lints=allow", "-Cmetadata=" + crate.ID,
-		"-Ccodegen-units=1", "-Cdebug-assertions=no", "-Cembed-bitcode=no", "-Ctarget-feature=-crt-static",
+		"-Ccodegen-units=1", "-Cdebug-assertions=no", "-Cembed-bitcode=no",
 	}
 	for _, cfg := range crate.Cfgs {
 		r.Arguments = append(r.Arguments, "--cfg="+cfg)
