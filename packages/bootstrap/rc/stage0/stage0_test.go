@@ -2,7 +2,9 @@ package stage0
 
 import (
 	"errors"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -66,13 +68,15 @@ func TestABuildScriptsDirectivesReachRustc(t *testing.T) {
 	}
 }
 
-func TestRustcAlwaysGetsOneSysrootAndLinksDynamically(t *testing.T) {
-	toolchain := &Toolchain{Rustc: "echo", Output: t.TempDir()}
-	if err := toolchain.writeWrapper(); err != nil {
+func TestAMovedToolchainFindsItsSysrootAndLinksDynamically(t *testing.T) {
+	parent, err := filepath.EvalSymlinks(t.TempDir())
+	built, moved := &Toolchain{Rustc: parent + "/built/echo", Output: parent + "/built"}, parent+"/moved"
+	err = errors.Join(err, built.writeWrapper(), os.Symlink("/bin/echo", built.Rustc), os.Rename(built.Output, moved))
+	if err != nil {
 		t.Fatal(err)
 	}
-	for given, want := range map[string]string{"a": "a --sysroot=" + toolchain.Output, "--sysroot=b": "--sysroot=b"} {
-		got, err := exec.Command(toolchain.path("bin/rustc"), given).Output()
+	for given, want := range map[string]string{"a": "a --sysroot=" + moved, "--sysroot=b": "--sysroot=b"} {
+		got, err := exec.Command(moved+"/bin/rustc", given).Output()
 		if string(got) != want+" -Ctarget-feature=-crt-static\n" || err != nil {
 			t.Errorf("%s: got %q, %v", given, got, err)
 		}

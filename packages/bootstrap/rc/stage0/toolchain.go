@@ -1,7 +1,7 @@
 // Package stage0 builds the toolchain from which x.py starts. rc compiles a bare rustc, and that compiles the unpatched
 // standard library and cargo, as std.tsv and cargo.tsv list them. An interrupted build continues where it stopped.
 //
-//	bin/rustc                  runs the given rustc with this directory as its sysroot
+//	bin/rustc                  runs the given rustc with this directory as its sysroot, wherever it is moved
 //	bin/cargo
 //	lib/rustlib/TARGET/lib/    the standard library
 //	build/                     cargo's libraries, and the output of their build scripts
@@ -79,17 +79,22 @@ func (t *Toolchain) BuildCargo(table []*crates.Spec) (int, error) {
 // Those are the default on musl, and `cargo --target` does not apply RUSTFLAGS to build scripts.
 func (t *Toolchain) writeWrapper() error {
 	const text = `#!/bin/sh
+top=$(realpath "${0%%/*}/..")
 case " $*" in
 *" --sysroot"*) ;;
-*) set -- "$@" --sysroot=%s ;;
+*) set -- "$@" --sysroot="$top" ;;
 esac
 exec %s "$@" -Ctarget-feature=-crt-static
 `
 	quote := func(path string) string { return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'" }
+	rustc := quote(t.Rustc)
+	if inside, found := strings.CutPrefix(t.Rustc, t.Output+"/"); found {
+		rustc = `"$top"/` + quote(inside)
+	}
 	if err := os.MkdirAll(t.path("bin"), 0o755); err != nil {
 		return err
 	}
-	return os.WriteFile(t.path("bin/rustc"), fmt.Appendf(nil, text, quote(t.Output), quote(t.Rustc)), 0o755)
+	return os.WriteFile(t.path("bin/rustc"), fmt.Appendf(nil, text, rustc), 0o755)
 }
 
 // each builds every crate whose dependencies can be built, after them. It returns their number and the first failure.
