@@ -82,3 +82,11 @@ func TestAMovedToolchainFindsItsSysrootAndLinksDynamically(t *testing.T) {
 		}
 	}
 }
+
+func TestCargoNeedsNoCLibraryFromTheMachine(t *testing.T) {
+	for _, crate := range readTable(t, "cargo.tsv") {
+		if strings.HasSuffix(crate.ID, "-sys-script") && crate.ID != "libsqlite3-sys-script" {
+			t.Errorf("%s looks for a library that has no stubs", crate.ID)
+		}
+	}
+}
