@@ -90,7 +90,8 @@ func (w *workspace) compareTypes(list, name string) error {
 			failure = driver.Guard(func() { body = w.session.Typed(def) })
 			return body, failure
 		})
-		note := fmt.Sprintf("%d differ harmlessly, %d otherwise, %d fail, %d are missing; %d derived ones only type-check",
+		note := fmt.Sprintf(
+			"%d differ harmlessly, %d otherwise, %d fail, %d are missing; %d derived ones only type-check",
 			c.Harmless, c.Differing, c.Failing, c.Missing, c.Uncompared)
 		return count{c.Agreeing, c.Total(), note}, nil
 	})
