@@ -53,8 +53,6 @@ pub use hosts::MAX_DOWNLOADS;
 use http::Named;
 pub use logins::{INDEXES, Logins};
 pub use mirrors::Mirrors;
-#[cfg(feature = "https")]
-pub use roots::preload_certificates;
 
 /// How far a download has come: bytes so far and, when the server said so, in all.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -43,10 +43,6 @@ impl Workspace {
     }
 
     pub(crate) fn read_application(&self, application: &Application, cache: &StatCache) -> Result<Tree> {
-        // The publishers are asked about the pins as soon as the context has been read.
-        if !self.settings()?.publishers.is_empty() {
-            cairn_fetch::fetch::preload_certificates();
-        }
         let context = |given: &String| {
             let (name, image) = given.split_once('=').unwrap_or_default();
             let forms = "NAME=IMAGE@sha256:… or NAME=oci-layout://DIRECTORY";
