@@ -6,7 +6,7 @@ use super::is_in;
 
 /// Pallets that run as user 1000 in /home/user.
 const UNPRIVILEGED: &str =
-    "base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
+    "arm-none-eabi base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
 
 /// Packages in every `-dev` pallet.
 const BUILD_TOOLS: &str = "autoconf automake bash binutils brotli bsd-headers bzip2 coreutils curl diffutils file \
@@ -31,7 +31,10 @@ const CONTENTS: [(&str, &str); 12] = [
 
 /// The language or server of a pallet: `java` for `pallet/java-21`.
 pub fn software(pallet: &Name) -> &str {
-    pallet.base().split('-').next().unwrap_or_default()
+    match pallet.base().rsplit_once('-') {
+        Some((software, variant)) if variant == "dev" || variant.parse::<u32>().is_ok() => software,
+        _ => pallet.base(),
+    }
 }
 
 pub fn is_for_building(pallet: &Name) -> bool {
