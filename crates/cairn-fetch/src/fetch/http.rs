@@ -132,10 +132,8 @@ impl Client {
             .max_redirects(0)
             .max_redirects_will_error(false)
             .proxy(None)
-            .user_agent(concat!("cairn/", env!("CARGO_PKG_VERSION")));
-        #[cfg(feature = "https")]
-        let config = config.tls_config(super::roots::tls());
-        let config = config.build();
+            .user_agent(concat!("cairn/", env!("CARGO_PKG_VERSION")))
+            .build();
         Client {
             anywhere: Agent::with_parts(config.clone(), Route::default(), DefaultResolver::default()),
             outward: Agent::with_parts(config, Route::default(), PublicResolver::new(is_private_address)),
@@ -262,7 +260,10 @@ impl Client {
                 &self.outward
             }
         };
-        let mut request = agent.get(&uri).config().proxy(proxy).build();
+        let config = agent.get(&uri).config();
+        #[cfg(feature = "https")]
+        let config = config.tls_config(super::roots::for_request(&uri, proxy.as_ref()));
+        let mut request = config.proxy(proxy).build();
         if let Some(header) = logins.header(url) {
             request = request.header("Authorization", header);
         }
