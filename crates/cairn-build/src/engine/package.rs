@@ -66,7 +66,7 @@ impl Engine {
     }
 
     /// The image that `digests/` has for a package.
-    pub(super) fn recorded(&self, name: &Name) -> Option<Digest> {
+    pub fn recorded(&self, name: &Name) -> Option<Digest> {
         self.digests.lock().expect("no panic while it is held").get(name).map(|entry| entry.image)
     }
 

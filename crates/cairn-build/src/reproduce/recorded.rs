@@ -26,7 +26,7 @@ pub fn rebuild(
     record_in: Option<&Path>,
 ) -> Result<(Vec<Reproduced>, Option<Failure>)> {
     let missing = engine.unfinished(targets).map_err(|error| Failure::from(&error))?;
-    if let Some(name) = missing.iter().find(|name| recorded(engine, name).is_none()) {
+    if let Some(name) = missing.iter().find(|name| engine.recorded(name).is_none()) {
         return Err(Failure::failed(format!("{name} has no recorded digest to compare with"))
             .suggest(format!("reproduce {name}    # builds it twice")));
     }
@@ -44,7 +44,7 @@ pub fn rebuild(
             platform: engine.tree.platform,
             expected: missing
                 .iter()
-                .filter_map(|name| Some((name.clone(), recorded(engine, name)?)))
+                .filter_map(|name| Some((name.clone(), engine.recorded(name)?)))
                 .collect(),
             first_error: Mutex::new(None),
         })
@@ -63,7 +63,7 @@ pub fn rebuild(
         Some(Reproduced {
             witness: "as recorded".to_owned(),
             first: finished.get(name)?.clone(),
-            second: recorded(engine, name)?,
+            second: engine.recorded(name)?,
             differences: Vec::new(),
         })
     });
@@ -99,8 +99,4 @@ impl Progress for Recorder {
         }
         self.next.event(event);
     }
-}
-
-fn recorded(engine: &Engine, name: &Name) -> Option<Digest> {
-    engine.digests.lock().expect("no panic while it is held").get(name).map(|entry| entry.image)
 }

@@ -80,7 +80,9 @@ impl<'a> Checker<'a> {
             variant::image(self.engine, package)?
                 .ok_or_else(|| Failure::failed(format!("the rebuild failed; see `cairn log {name}`")))
         };
-        let (shipped, regenerated) = (build(package.clone())?, build(changed)?);
+        let regenerated = build(changed)?;
+        let is_recorded = self.engine.recorded(name) == Some(regenerated);
+        let shipped = if is_recorded { regenerated } else { build(package.clone())? };
         if shipped != regenerated {
             let failure = Failure::failed(format!("regenerated files give ANOTHER IMAGE of {name}"));
             return Err(failure.cause(format!("{regenerated} instead of {shipped}")));
