@@ -13,7 +13,7 @@ is how a new one is recorded.
 It is also the second opinion on the engine: another program that reads the same
 Containerfile must come to the same digests. A RUN gets namespaces of its own for
 mounts, processes and the network, and a /dev of its own: tcc, run as root, unlinks
-what its -o names. Needs root.
+what its -o names. An ordinary user who owns ROOT can run it.
 """
 
 import json
@@ -39,10 +39,14 @@ def mount(kind, where):
     if libc.mount(kind.encode(), (root + where).encode(), kind.encode(), 0, None):
         raise OSError(ctypes.get_errno(), "mount " + where)
 mount("tmpfs", "/dev")
+os.chmod(root + "/dev", 0o755)
 mount("proc", "/proc")
-os.umask(0)
-for name, major, minor in %r:
-    os.mknod(root + "/dev/" + name, 0o20666, os.makedev(major, minor))
+MS_BIND = 4096
+for name, _, _ in %r:
+    device = "/dev/" + name
+    open(root + device, "x").close()
+    if libc.mount(device.encode(), (root + device).encode(), None, MS_BIND, None):
+        raise OSError(ctypes.get_errno(), "mount " + device)
 os.symlink("/proc/self/fd", root + "/dev/fd")
 os.umask(0o22)
 libc.personality(0x0040000)
@@ -98,6 +102,8 @@ class Walk:
         """Runs argv in the folder; returns (status, seconds, output if asked for)."""
         start = time.monotonic()
         command = ["unshare", "--mount", "--pid", "--fork", "--net", "--kill-child"]
+        if os.geteuid() != 0:
+            command.append("--map-root-user")
         command += [sys.executable, "-c", INSIDE, str(self.root), self.cwd, *argv]
         environment = {"PATH": self.path, "LC_ALL": "C", "TZ": "UTC", "SOURCE_DATE_EPOCH": "0", "HOME": "/root"}
         unshare = shutil.which("unshare")
