@@ -1,4 +1,4 @@
-"""Installs each version of autoconf and automake in a directory of its own, and chooses among them."""
+"""Installs AutoGen and each version of autoconf and automake in a directory of its own, and chooses among them."""
 
 import os
 import re
@@ -7,6 +7,8 @@ import subprocess
 from pathlib import Path
 
 from extraction import HOME, Download, downloads, extract, files, read, write
+
+AUTOGEN = HOME / "tools/autogen"
 
 
 def prefix(tool: Download) -> Path:
@@ -51,11 +53,28 @@ def install(tool: Download) -> None:
     # automake refuses the aclocal.m4 of any other version, so it must be able to take that version's number.
     for path in target.glob("share/automake-*/Automake/Config.pm"):
         write(path, read(path).replace("our $VERSION = ", "our $VERSION = $ENV{STATED_VERSION} || "))
+    # Its parser of versions rejects a snapshot's fourth number.
+    for path in target.glob("share/automake-*/Automake/Version.pm"):
+        write(path, read(path).replace("my ($ver) = @_;", r"my ($ver) = @_; $ver =~ s/^\d+\.\d+\.\d+\K\.\d+$//;"))
     # automake's own configure script needs an autoconf.
     os.environ["PATH"] += f":{target}/bin"
+
+
+def autogen_command() -> list[str]:
+    """Debian's program runs on Debian's libraries, through their loader."""
+    libraries = f"{AUTOGEN}/usr/lib/x86_64-linux-gnu"
+    glibc = f"{AUTOGEN}/lib/x86_64-linux-gnu"
+    return [
+        "env", "GUILE_AUTO_COMPILE=0", f"GUILE_SYSTEM_PATH={AUTOGEN}/usr/share/guile/3.0",
+        f"GUILE_SYSTEM_COMPILED_PATH={libraries}/guile/3.0/ccache", f"GCONV_PATH={libraries}/gconv",
+        f"{glibc}/ld-linux-x86-64.so.2", "--library-path", f"{glibc}:{libraries}",
+        f"{AUTOGEN}/usr/bin/autogen", "--shell=/bin/sh",
+    ]
 
 
 if __name__ == "__main__":
     for download in downloads():
         if download.name in ("autoconf", "automake"):
             install(download)
+        elif download.name.startswith("autogen"):
+            extract(download.path, AUTOGEN)

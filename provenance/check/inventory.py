@@ -11,12 +11,14 @@ from extraction import HOME, extract, files, read, write
 SCRIPTS = {
     "Makefile.in.in", "ar-lib", "compile", "config.guess", "config.rpath", "config.sub", "depcomp", "install-sh",
     "ltmain.sh", "mdate-sh", "missing", "mkinstalldirs", "py-compile", "test-driver", "ylwrap",
+    # Projects that wrap config.guess and config.sub keep the originals under these names.
+    "autoconf-config.guess", "autoconf-config.sub", "configfsf.guess", "configfsf.sub",
 }
 C_SUFFIXES = {".c", ".cc", ".cpp", ".cxx", ".h", ".hh", ".hpp", ".c_shipped", ".h_shipped"}
 # The toolchain's test cases are most of its files, and no build runs them.
 TEST_CASES = [
     "binutils/testsuite/binutils-all", "gas/testsuite/gas", "gcc/testsuite", "gdb/testsuite/gdb.*", "ld/testsuite/ld-*",
-    "libgomp/testsuite/libgomp.*", "libstdc++-v3/testsuite/*/*",
+    "libgomp/testsuite/libgomp.*", "libstdc++-v3/testsuite/*/*", "test/btyacc", "test/yacc",
 ]
 # No generator reads these, but automake checks that some of them exist.
 BULK = re.compile(r"\.(c|cc|cpp|go|d|ad[bs]|[sS]|po|gmo|html|info|exp|out|sgml|rb|py|erl|beam|phpt)$|^ChangeLog")
@@ -34,6 +36,7 @@ HINTS = re.compile(
     r"(?m)\$\(AUTOMAKE\)(?: --[a-z-]+)+|^runstatedir=|^#line \d+ \"[^\"\n]+\.(?:y|yy|l|ll|lex)\""
     r"|^#define (?:yyparse|yy_create_buffer) +\w+|^/\* Command-line: .*|^# define YYDEBUG 1|^#define YYEMPTY -2"
     r"|^  enum \w+tokentype|^#ifndef YY_\w+_INCLUDED|^#define FLEX_DEBUG|^#define \w+IN_HEADER 1"
+    r"|yy_trans_info yy_transition|yy_nxt\[\]|YY_CHAR yy_ec|flex_int32_t yy_accept"
 )
 
 
@@ -52,17 +55,18 @@ def stated(pattern: str, text: str) -> str | None:
 def identify(path: Path) -> tuple[str, str] | None:
     """The generator and its version. A file beside its input counts even if its header has been removed."""
     suffix = path.suffix
-    if not (suffix in C_SUFFIXES or suffix in (".in", ".hin") or path.name == "configure") or not path.is_file():
+    is_configure = path.name in ("configure", "configure.sh")
+    if not (suffix in C_SUFFIXES or suffix in (".in", ".hin") or is_configure) or not path.is_file():
         return None
     with path.open("rb") as file:
         head = file.read(16384).decode("latin-1")
-    if path.name == "configure":
+    if is_configure:
         version = stated(r"(?m)^# Generated (?:by|automatically using) (?:GNU )?[Aa]utoconf \D*(\d\S*\w)", head)
         has_input = any(path.with_suffix(ending).exists() for ending in (".ac", ".in"))
         return ("autoconf", version or "") if version or has_input else None
     if suffix not in C_SUFFIXES:
         version = stated(r"(?m)^# \S+ generated (?:automatically )?by automake ([\w.-]+)", head)
-        if version or path.with_suffix(".am").exists():
+        if version or path.stem.endswith("akefile") and path.with_suffix(".am").exists():
             return "automake", version or ""
         if re.match(r"/\*.* by autoheader", head):
             return "autoheader", ""
@@ -74,6 +78,15 @@ def identify(path: Path) -> tuple[str, str] | None:
     return next(((name, "") for ending, name in inputs.items() if path.with_suffix(ending).exists()), None)
 
 
+def hints(text: str) -> str:
+    lines = [re.sub(r"^#line \d+", "#line", hint) for hint in HINTS.findall(text)]
+    # With `flex -i`, a long list of keywords gives each letter of either case a character class of its own.
+    classes = re.findall(r"\d+", stated(r"YY_CHAR yy_ec\[256\] =([^}]*)", text) or "")
+    if len({*classes[ord("A"):][:26], *classes[ord("a"):][:26]}) == 52:
+        lines.append("ignores case")
+    return "\n".join(dict.fromkeys(lines))
+
+
 def survey(tree: Path) -> tuple[list[Generated], list[Path]]:
     """The generated files, and those that may be copies."""
     generated, copies = [], []
@@ -81,8 +94,7 @@ def survey(tree: Path) -> tuple[list[Generated], list[Path]]:
         if path.name in SCRIPTS or path.suffix == ".m4":
             copies += [path] if path.is_file() else []
         elif found := identify(path):
-            hints = dict.fromkeys(re.sub(r"^#line \d+", "#line", hint) for hint in HINTS.findall(read(path)))
-            generated.append(Generated(str(path.relative_to(tree)), *found, "\n".join(hints)))
+            generated.append(Generated(str(path.relative_to(tree)), *found, hints(read(path))))
     return generated, copies
 
 

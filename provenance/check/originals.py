@@ -41,7 +41,7 @@ def find(name: str, text: str) -> tuple[str, str] | None:
     """The closest original of a file's body, and its release. None if the file is not a copy."""
     if release := lookup("hashes").get(key(text)):
         return text, release
-    versions = lookup(f"file/{name}")
+    versions = lookup("file/" + re.sub(r".*(?=\.(guess|sub)$)", "config", name, count=1))
     original = closest(text, versions)
     macros = set(DEFINITION.findall(original))
     shares_only_the_name = name.endswith(".m4") and not any(macro in text for macro in macros)

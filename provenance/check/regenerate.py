@@ -8,13 +8,18 @@ import shutil
 import subprocess
 from pathlib import Path
 
+import macro_files
 from extraction import HOME, Download, read, write
-from generators import choose, numbers, prefix
+from generators import autogen_command, choose, numbers, prefix
 from inventory import Generated, load, stated
 
 TIMEOUT_SECONDS = 1800
+MISSING_FILE = r"required file '(.*)' not found|cannot open < (\S+\.texi):"
 # The output of older versions has too little in common with ours for a comparison.
-OLDEST = {"autoconf": [2, 68], "automake": [1, 11], "bison": [3, 7], "flex": [2, 6], "gperf": [3], "autoheader": []}
+OLDEST = {
+    "autoconf": [2, 68], "autogen": [], "autoheader": [], "automake": [1, 11], "bison": [2, 3], "flex": [2, 5, 35],
+    "gperf": [3],
+}
 
 
 def is_comparable(file: Generated) -> bool:
@@ -24,17 +29,28 @@ def is_comparable(file: Generated) -> bool:
     )
 
 
-def bison_command(file: Generated, source: str, header: Generated | None) -> list[str]:
+def bison_command(file: Generated, source: str, grammar: str, header: Generated | None) -> list[str]:
     hints = file.hints + "\n" + (header.hints if header else "")
     command = ["bison", "-Wnone", source]
     command += ["-y"] if "YYEMPTY" in hints else []
     command += ["-t"] if "YYDEBUG" in hints else []
-    if name := stated(r"#define yyparse +(\w+)parse", hints):
+    if "api.prefix" not in grammar and (name := stated(r"#define yyparse +(\w+)parse", hints)):
         command += ["-p", name]
     if "tokentype" in file.hints:
         # Only under this name does bison repeat the header in the parser.
         return [*command, "-o", "y.tab.c", *(["-d"] if "_INCLUDED" in file.hints else [])]
     return [*command, "-d", "-o", Path(file.path).name]
+
+
+def flex_command(file: Generated, source: str, header: Generated | None) -> list[str]:
+    command = ["flex", "-o", Path(file.path).name]
+    if name := stated(r"#define yy_create_buffer (\w+)_create_buffer", file.hints):
+        command += [f"-P{name}"]
+    options = {"FLEX_DEBUG": "-d", "ignores case": "-i", "yy_accept": "-Ca", "yy_transition": "-CF"}
+    options["yy_nxt[]"] = "-Cfe" if "yy_ec" in file.hints else "-Cf"
+    command += [option for hint, option in options.items() if hint in file.hints]
+    command += [f"--header-file={Path(header.path).name}"] if header else []
+    return [*command, source]
 
 
 class Regeneration:
@@ -50,6 +66,8 @@ class Regeneration:
         for file in self.generated:
             if file.generator == "autoconf":
                 self.autotools(file)
+            elif file.generator == "autogen":
+                self.template(file)
             elif file.generator == "gperf":
                 self.table(file)
             elif file.generator in ("bison", "flex") and not Path(file.path).suffix.startswith(".h"):
@@ -76,7 +94,9 @@ class Regeneration:
         return [file for file in self.generated if file.generator == generator and project(file) == project(configure)]
 
     def autotools(self, configure: Generated) -> None:
-        directory = (self.tree / configure.path).parent
+        script = self.tree / configure.path
+        # vim keeps the script in auto/, below its input.
+        directory = script.parents[1] if script.parent.name == "auto" else script.parent
         # In 2.69, --runstatedir is the mark of a distribution's autoconf.
         supplier = "Debian" if "runstatedir" in configure.hints else ""
         # 2.72a is a snapshot before 2.72.
@@ -86,13 +106,15 @@ class Regeneration:
         os.environ.update(PATH=f"{prefix(autoconf)}/bin:/usr/bin:/bin", WARNINGS="none")
         os.environ.update(AUTOCONF="autoconf", AUTOM4TE=f"{prefix(autoconf)}/bin/autom4te")
         shutil.rmtree(directory / "autom4te.cache", ignore_errors=True)
+        macro_files.supply(directory)
         # automake goes first, because the others can then use the cache of its run of m4.
         if makefiles := self.members(configure, "automake"):
             self.automake(directory, makefiles)
-        (self.tree / configure.path).unlink()
-        self.run(["autoconf"], directory, [configure], autoconf)
+        script.unlink()
+        includes = macro_files.include_options(self.tree, directory)
+        self.run(["autoconf", *includes, "-o", str(script)], directory, [configure], autoconf)
         if headers := self.members(configure, "autoheader"):
-            self.run(["autoheader"], directory, headers, autoconf)
+            self.run(["autoheader", *includes], directory, headers, autoconf)
         shutil.rmtree(directory / "autom4te.cache", ignore_errors=True)
 
     def automake(self, directory: Path, makefiles: list[Generated]) -> None:
@@ -111,9 +133,11 @@ class Regeneration:
         options = [option for option in ("--foreign", "--ignore-deps") if all(option in m.hints for m in makefiles)]
         command = [f"{prefix(automake)}/bin/automake", *options]
         self.run(command, directory, makefiles, automake)
-        # Debian removes the manual's directory from some archives.
-        if missing := stated("required file '(.*)' not found", self.results[makefiles[0].path][1]):
-            write(directory / missing, "")
+        # Debian removes the manuals, or their whole directory, from some archives.
+        while missing := stated(MISSING_FILE, self.results[makefiles[0].path][1]):
+            if (directory / missing).exists():
+                break
+            write(directory / missing, f"@setfilename {Path(missing).stem}.info\n" if ".texi" in missing else "")
             self.run(command, directory, makefiles, automake)
 
     def input_of(self, file: Generated, names: list[str]) -> str | None:
@@ -134,12 +158,9 @@ class Regeneration:
         header_path = path.with_suffix(path.suffix.replace("c", "h"))
         header = next((other for other in self.generated if self.tree / other.path == header_path), None)
         if file.generator == "bison":
-            command = bison_command(file, source, header)
+            command = bison_command(file, source, read(path.parent / source), header)
         else:
-            name = stated(r"#define yy_create_buffer (\w+)_create_buffer", file.hints)
-            command = ["flex", "-o", path.name, *([f"-P{name}"] if name else [])]
-            command += ["-d"] if "FLEX_DEBUG" in file.hints else []
-            command += [f"--header-file={header_path.name}", source] if header else [source]
+            command = flex_command(file, source, header)
         defaults = {path.with_name(name): path for name in ("y.tab.c", "lex.yy.c")}
         defaults[path.with_name("y.tab.h")] = header_path if header else path.with_name("y.tab.unused")
         defaults = {default: target for default, target in defaults.items() if not default.exists()}
@@ -148,10 +169,15 @@ class Regeneration:
             if default.exists():
                 default.replace(target)
 
+    def template(self, file: Generated) -> None:
+        path = self.tree / file.path
+        if autogen := choose("autogen", ""):
+            self.run([*autogen_command(), path.with_suffix(".def").name], path.parent, [file], autogen)
+
     def table(self, file: Generated) -> None:
         path = self.tree / file.path
         words = shlex.split(stated(r"Command-line: \S+ (.*)\*/", file.hints) or "")
-        inputs = [word for word in words if word.endswith(".gperf")]
+        inputs = [word for word in words if word.endswith((".gperf", ".perf"))]
         if source := self.input_of(file, [*inputs, path.stem + ".gperf"]):
             # These come from the shipped file, so they must not be able to carry code.
             options = [word for word in words if re.fullmatch(r"[\w,$*= -]+", word)]

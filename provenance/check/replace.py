@@ -9,7 +9,7 @@ import originals
 from extraction import HOME, extract, read, write
 from inventory import survey
 from m4_text import DEFINITION, body
-from regenerate import OLDEST, Regeneration
+from regenerate import Regeneration
 from report import spell
 
 
@@ -22,8 +22,8 @@ def same_time(member: tarfile.TarInfo) -> tarfile.TarInfo:
 def main() -> None:
     tree = extract(Path("/archive"), HOME / "unpacked")
     generated, copies = survey(tree)
-    generated = [file for file in generated if file.generator in OLDEST]
     replaced = {file.path for file in generated}
+    # A file that cannot be regenerated stays empty, which shows whether the image needs it.
     for file in generated:
         write(tree / file.path, "")
     for path in copies:
@@ -34,7 +34,8 @@ def main() -> None:
             write(path, found[0])
             path.chmod(0o755)
             replaced.add(str(path.relative_to(tree)))
-    write(HOME / "aclocal/pkg.m4", next(reversed(originals.lookup("file/pkg.m4")), ""))
+    macros = "".join(read(path) for path in copies if path.name == "aclocal.m4")
+    write(HOME / "aclocal/pkg.m4", originals.closest(macros, originals.lookup("file/pkg.m4")))
     regeneration = Regeneration(tree, generated, run_aclocal=True)
     regeneration.all()
     print(*map(spell, sorted(replaced | set(regeneration.results))), flush=True)

@@ -15,6 +15,8 @@ from inventory import Generated, load
 from m4_text import body, heading, statements
 
 SHIPPED = HOME / "shipped/files"
+# A file that cannot be regenerated is shown in full up to this length, so that it can be read and accepted.
+READABLE_LINES = 2000
 # What aclocal itself writes around the macros that it copies. Neither can carry a command.
 ACLOCAL_LINES = re.compile(
     r"m4_include\(\[[\w./+~-]+\.m4\]\)\n"
@@ -38,6 +40,7 @@ def normal(text: str, generator: str) -> str:
         text = re.sub(r"(?m)^/\* Command-line: (?:(?!\*/).)*\*/\n", "", text).lstrip("\n")
     if generator == "automake":
         text = re.sub(r"(?m)^(# Copyright \(C\) 1994)-\d+", r"\1", text)
+        text = re.sub(r"(?m)^(# from AX_AM_MACROS_STATIC) on [\w :]+$", r"\1", text)
         text = DISTRIBUTED_FILES.sub("am__DIST_COMMON =\n", text)
         # One more target would otherwise rewrap the whole list.
         text = re.sub(r"(?m)^\.PHONY:(?:.*\\\n)*.*", lambda rule: re.sub(r" (\\\n\t)?", " \\\\\n\t", rule[0]), text)
@@ -67,13 +70,18 @@ class Report:
             self.diffs[Path(path).name, tool][spell(path)] = diff(expected, shipped)
 
     def generated(self, file: Generated, run: list[str] | None, text: str) -> None:
+        shipped = normal(read(SHIPPED / file.path), file.generator)
         if run and text:
-            expected, shipped = (normal(one, file.generator) for one in (text, read(SHIPPED / file.path)))
-            self.compare("regenerated", file.path, expected, shipped, run[0])
-        elif run:
-            self.listed["unchecked", f"{run[0]}: {run[1][:160] or 'it does not write this file'}"].append(file.path)
+            self.compare("regenerated", file.path, normal(text, file.generator), shipped, run[0])
+            return
+        if run:
+            reason = f"{run[0]}: {run[1][:160] or 'it does not write this file'}"
         else:
-            self.listed["unchecked", f"not regenerated: needs {file.generator} {file.version}"].append(file.path)
+            reason = f"not regenerated: needs {file.generator} {file.version}".strip()
+        if shipped.count("\n") <= READABLE_LINES:
+            self.compare("regenerated", file.path, "", shipped, f"an empty file ({reason})")
+        else:
+            self.listed["unchecked", reason].append(file.path)
 
     def copy(self, path: str) -> None:
         name, text = Path(path).name, read(SHIPPED / path)
