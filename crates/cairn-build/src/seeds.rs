@@ -83,7 +83,7 @@ impl Ancestry {
         let inputs: Vec<_> =
             self.definitions.keys().flat_map(|name| tree.packages[name].cross_inputs()).collect();
         for (name, _) in inputs {
-            self.add(below(amd64, &name)?);
+            self.add(below(amd64, &[name])?);
         }
         let what = format!("Debian's {}, which runs every step unless an ARM machine builds", emulator::NAME);
         self.found.push(Opaque {
@@ -104,9 +104,9 @@ impl Ancestry {
     }
 }
 
-pub fn below(tree: &Tree, target: &tree::Name) -> Result<Ancestry> {
-    let order = graph::order(tree, std::slice::from_ref(target))
-        .map_err(doing(format!("order what {target} needs")))?;
+/// What lies below these images. Anything that they share is listed once.
+pub fn below(tree: &Tree, targets: &[tree::Name]) -> Result<Ancestry> {
+    let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
     let mut found = Vec::new();
     for node in &order {
         found.extend(opaque(&tree.packages[&node.name])?);

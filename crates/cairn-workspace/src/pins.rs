@@ -147,7 +147,7 @@ impl Workspace {
         let packages = self.package_tree(self.platform());
         let recorded = |path: &str, image: Option<Digest>| {
             let name = pins::package(path)?;
-            seeds::below(packages.tree_recording(&name, image?)?, &name).ok()
+            seeds::below(packages.tree_recording(&name, image?)?, &[name]).ok()
         };
         for mut one in std::mem::take(&mut below.found) {
             let is_image = one.bytes.is_none();

@@ -38,8 +38,9 @@ pub struct Outputs {
 
 #[derive(Debug, Args)]
 pub struct Seeds {
-    /// A package, or the directory of an application
-    pub name: String,
+    /// Packages, or the directory of an application
+    #[arg(required = true, value_name = "NAME")]
+    pub names: Vec<String>,
     /// List the generated and copied build files that remain unchecked instead
     #[arg(long)]
     pub generated: bool,

@@ -1,4 +1,4 @@
-//! `cairn seeds NAME`: the opaque bytes that an image rests on.
+//! `cairn seeds NAME…`: the opaque bytes that images rest on.
 
 use crate::args::Seeds;
 use crate::output::{Output, count, print_json};
@@ -12,8 +12,8 @@ use cairn_workspace::Workspace;
 
 pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
     let tree = workspace.tree()?;
-    let target = workspace.lookup()?.find(&args.name)?;
-    let mut below = below(tree, &target)?;
+    let targets = workspace.lookup()?.find_all(&args.names)?;
+    let mut below = below(tree, &targets)?;
     if workspace.platform() == Platform::Arm64 {
         below.add_cross(tree, &workspace.on(Platform::Amd64).tree().cloned().unwrap_or_default())?;
     }
