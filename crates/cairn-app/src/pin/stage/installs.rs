@@ -29,15 +29,11 @@ const ADAPTERS: [(&str, &str); 2] = [
 ];
 
 /// What to do about packages that have no replacement, where there is something better than the general advice.
-const REMEDIES: [(&str, &str); 5] = [
+const REMEDIES: [(&str, &str); 4] = [
     ("cron", "remove it, and run busybox's crond, which reads /etc/crontabs"),
     ("sudo", "use USER in the Dockerfile, or install su-exec"),
     ("openrc systemd", "remove it, and start the service's program directly"),
     ("supervisor pipx py3-* python3-*", "install it with pip"),
-    (
-        "libmariadb3 libmariadb-dev libmysqlclient-dev default-libmysqlclient-dev mariadb-connector-c-dev mariadb-dev",
-        "build MariaDB Connector/C from source, or use a driver that needs no C library",
-    ),
 ];
 
 const WRITE_NAMES: &str = "write the names out, and run cairn pin again";

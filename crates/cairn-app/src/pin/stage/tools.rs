@@ -12,6 +12,8 @@ use crate::pin::{is_in, pallets, versions};
 
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
 
+const COMPOSER: &str = "/usr/bin/composer";
+
 /// Programs that images based on Debian may have, and their packages.
 const PROGRAMS: [(&str, &str); 11] = [
     ("bash", "core/bash"),
@@ -74,6 +76,7 @@ impl Stage<'_, '_> {
 
     pub(super) fn add_tools_for(&mut self, line: &Line) {
         self.replace_copy_of_uv(line);
+        self.replace_copy_of_composer(line);
         let Some(original) = self.original() else { return };
         let scripts = self.project.scripts(line);
         let mut programs = line.programs();
@@ -147,6 +150,9 @@ impl Stage<'_, '_> {
         if installs_python_packages(line) && needs("psycopg2") {
             self.require(offset, "user/postgresql");
         }
+        if installs_python_packages(line) && (needs("mysqlclient") || needs("mariadb")) {
+            self.require(offset, "core/libmariadb core/pkgconf");
+        }
         if !self.has("core/gcc") && self.state.done.insert("gcc") {
             let remedy = format!("if a dependency must be compiled, use pallet/{}-dev", original.software);
             self.warn(offset, format!("this stage no longer has a C compiler: {remedy}"));
@@ -199,6 +205,28 @@ impl Stage<'_, '_> {
             self.outcome.edits.remove_lines(&line.range);
         }
     }
+
+    /// Replaces `COPY --from=composer /usr/bin/composer PATH`, unless it asks for a particular release.
+    fn replace_copy_of_composer(&mut self, line: &Line) {
+        let Kind::Copy(copy) = &line.kind else { return };
+        let Some(from) = &copy.from else { return };
+        let is_composer = Original::of(&from.text)
+            .is_some_and(|old| old.name == "composer" && matches!(old.tag.as_str(), "" | "2" | "latest"));
+        let is_stage = self.document.origin(self.index, from).0.span() != from.span();
+        let copies_program = copy.transfer.sources.iter().all(|path| path.text == COMPOSER);
+        let has_php = self.is_on("pallet/php") || self.is_on("pallet/php-dev");
+        if !is_composer || is_stage || !copies_program || !has_php || line.text.contains(['@', '$']) {
+            return;
+        }
+        let package = "user/composer".parse().expect("a package name");
+        let Some(mut lines) = self.copy_lines(line.range.start, vec![package]) else { return };
+        let destination = copy.transfer.dest.text.as_str();
+        if !matches!(destination, COMPOSER | "/usr/bin" | "/usr/bin/") {
+            lines.push(format!("RUN {}", install_programs(&[COMPOSER.to_owned()], destination)));
+        }
+        self.insert_before(line, &lines);
+        self.outcome.edits.remove_lines(&line.range);
+    }
 }
 
 fn uses_option(line: &Line, programs: &str, options: &str) -> bool {
@@ -213,10 +241,15 @@ fn install_uv(tag: &str, programs: &[&str], destination: &str) -> String {
         Some(version) => format!("uv=={version}"),
         None => "uv".to_owned(),
     };
-    let files = programs.iter().map(|name| format!("/tmp/uv/bin/{name}")).collect::<Vec<_>>().join(" ");
-    let install = match destination.ends_with('/') || programs.len() > 1 {
-        true => format!("install -Dt {destination} {files}"),
-        false => format!("install -D {files} {destination}"),
-    };
+    let files: Vec<_> = programs.iter().map(|name| format!("/tmp/uv/bin/{name}")).collect();
+    let install = install_programs(&files, destination);
     format!("RUN pip install --no-cache-dir --target /tmp/uv {requirement} && {install} && rm -r /tmp/uv")
+}
+
+/// The command that puts these programs where COPY would.
+fn install_programs(files: &[String], destination: &str) -> String {
+    match files {
+        [file] if !destination.ends_with('/') => format!("install -D {file} {destination}"),
+        _ => format!("install -Dt {destination} {}", files.join(" ")),
+    }
 }
