@@ -211,7 +211,7 @@ mod tests {
             ("eclipse-temurin:17", true, Some("pallet/java-21")),
             ("maven:3.9-eclipse-temurin-24", true, Some("pallet/java")),
             ("postgres:15.99", false, Some("pallet/postgresql")),
-            ("postgres:17", false, Some("pallet/postgresql-18")),
+            ("postgres:17", false, Some("pallet/postgresql-17")),
             ("postgres", false, Some("pallet/postgresql-18")),
             ("ubuntu:24.04", false, Some("pallet/base")),
             ("debian", true, Some("pallet/gcc-dev")),

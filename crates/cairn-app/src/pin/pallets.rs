@@ -25,8 +25,8 @@ const CONTENTS: [(&str, &str); 12] = [
     ("ruby ruby-dev", "ruby"),
     ("ruby-dev", "libyaml"),
     ("java java-21 jre node python ruby", "musl"),
-    ("go mariadb postgresql postgresql-18", "bash"),
-    ("caddy httpd mariadb nginx postgresql postgresql-18 redis valkey", "service"),
+    ("go mariadb postgresql postgresql-17 postgresql-18", "bash"),
+    ("caddy httpd mariadb nginx postgresql postgresql-17 postgresql-18 redis valkey", "service"),
 ];
 
 /// The language or server of a pallet: `java` for `pallet/java-21`.

@@ -17,12 +17,13 @@ use cairn_core::tree::Name;
 use super::*;
 use crate::publishers::Download;
 
-const VERSIONS: [(&str, &str); 7] = [
+const VERSIONS: [(&str, &str); 8] = [
     ("python python-dev", "3.13.2"),
     ("node node-dev", "24.1.0"),
     ("java jre", "25.0.1"),
     ("java-21", "21.0.1"),
     ("postgresql", "15.1"),
+    ("postgresql-17", "17.1"),
     ("postgresql-18", "18.1"),
     ("redis", "7.0.1"),
 ];
