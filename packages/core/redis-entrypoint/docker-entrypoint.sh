@@ -48,10 +48,29 @@ check_data() {
     fi
 }
 
+# Other vendors' images read these variables. Ignoring one would leave open a server that was meant to be closed.
+refuse_password_variables() {
+    local name
+    for name in REDIS_PASSWORD REDIS_PASSWORD_FILE VALKEY_PASSWORD VALKEY_PASSWORD_FILE; do
+        [ -z "$(printenv $name)" ] || fail "$name sets no password in this image" \
+            'Add the option: --requirepass PASSWORD' "If you limit access in another way, unset $name."
+    done
+}
+
+# refuse_access_options NAME: the variable, which this image ignores, must hold no option that can limit access.
+refuse_access_options() {
+    local options='aclfile|bind|include|port +0|protected-mode +yes|rename-command|requirepass|tls-|user'
+    if printenv "$1" | grep -qiE -- "--($options)"; then
+        fail "$1 would limit access, but has no effect in this image" \
+            "Put its options after the name of the image, and unset $1."
+    fi
+}
+
 check_settings() {
+    refuse_access_options REDIS_ARGS
+    refuse_access_options REDIS_EXTRA_FLAGS
     if [ -z "$(value requirepass '')" ]; then
-        ignored REDIS_PASSWORD 'Add the option: --requirepass PASSWORD'
-        ignored VALKEY_PASSWORD 'Add the option: --requirepass PASSWORD'
+        refuse_password_variables
         if [ -z "$(value protected-mode '')" ]; then
             warn 'warning: protected mode refuses other containers, unlike in the official image' \
                 'Set requirepass, or protected-mode no, in the configuration file.'

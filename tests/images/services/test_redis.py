@@ -28,9 +28,12 @@ class Redis(ServiceTest):
         server = self.start(command=["sh", "-c", "redis-server"])
         self.assertIn("yes", server.sh("redis-cli config get protected-mode"))
 
+    def test_a_password_variable_never_leaves_the_server_open(self) -> None:
+        self.refuses("--requirepass PASSWORD", "--env=REDIS_PASSWORD=secret")
+
     def test_settings_without_effect_are_named(self) -> None:
-        server = self.start("--user=0", "--env=REDIS_PASSWORD=secret", "--env=REDIS_ARGS=--port 1")
-        self.assertRegex(server.logs(), "(?s)REDIS_PASSWORD has no effect.*REDIS_ARGS has no effect.*runs as root")
+        server = self.start("--user=0", "--env=REDIS_ARGS=--port 1")
+        self.assertRegex(server.logs(), "(?s)REDIS_ARGS has no effect.*runs as root")
         server.sh("/usr/local/bin/redis-sentinel --version | grep -F v=$REDIS_VERSION")
 
     def test_turning_on_appendonly_does_not_wipe_the_snapshot(self) -> None:
