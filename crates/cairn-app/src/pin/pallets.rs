@@ -14,9 +14,10 @@ const BUILD_TOOLS: &str = "autoconf automake bash binutils brotli bsd-headers bz
     patch perl pkgconf sed tar xz zlib zstd";
 
 /// Pallets, and further packages that each of them has in full.
-const CONTENTS: [(&str, &str); 12] = [
+const CONTENTS: [(&str, &str); 13] = [
     ("clang-dev rust-dev", "clang cmake compiler-rt libcxx libunwind llvm ninja python"),
     ("rust-dev", "clippy mold protobuf rust rustfmt"),
+    ("elixir-dev", "rebar3"),
     ("go go-dev", "go"),
     ("node node-dev", "node"),
     ("node-dev python python-dev", "python"),

@@ -29,7 +29,7 @@ const PROGRAMS: [(&str, &str); 13] = [
     ("rustup", "remove it; pallet/rust-dev has clippy, rustfmt and the targets for musl and WebAssembly"),
     ("musl-gcc", "use gcc, which compiles for musl"),
     ("pecl pear install-php-extensions", "unpack the extension, and give its path to docker-php-ext-install"),
-    ("cpanm rebar3", "the pallet lacks it; download it with ADD --checksum"),
+    ("cpanm", "the pallet lacks it; download it with ADD --checksum"),
     ("rc-update rc-service systemctl update-rc.d", "there is no service manager; start the program in CMD"),
     ("update-alternatives", "create the link with ln -s"),
     ("scanelf", "remove it; the libraries that the build used stay in the image"),

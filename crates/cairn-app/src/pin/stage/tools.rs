@@ -106,6 +106,9 @@ impl Stage<'_, '_> {
         if original.software == "php" && runs("curl") {
             self.require(line.range.start, "core/curl");
         }
+        if is_in("elixir erlang", &original.software) && runs("rebar3") {
+            self.require(line.range.start, "user/rebar3");
+        }
         if original.has_build_tools() && runs("python3") {
             self.require(line.range.start, "core/python");
         }
