@@ -23,6 +23,12 @@ class Reference(ApplicationTest):
                 for option in re.findall(r"(?<= )(--[a-z-]+|-[a-z])", arguments):
                     self.assertRegex(text, rf" {option}(?![a-z-])")
 
+    def test_no_sentence_is_displayed_as_code(self) -> None:
+        for page in PAGES:
+            with self.subTest(page=page.name):
+                outside_fences = re.sub(r"(?ms)^```.*?^```", "", page.read_text())
+                self.assertEqual(re.findall(r"(?m)^\n {4}[A-Z][a-z]+ .*[.:]$", outside_fences), [])
+
     def test_generated_tables_are_current(self) -> None:
         ended = run(sys.executable, CHECKOUT / "tools/packages/figures", "--check", CAIRN=CAIRN)
         self.assertEqual(ended.returncode, 0, ended.stderr)
