@@ -18,4 +18,4 @@ static void reset(void)
 static void fault(void) { _exit(70); }
 
 static uint64_t first_stack[64];
-__attribute__((section(".vectors"), used)) static void *const vectors[] = {first_stack + 64, reset, fault, fault};
+__attribute__((section(".vectors"), used)) void *const vectors[] = {first_stack + 64, reset, fault, fault};
