@@ -146,11 +146,14 @@ impl Original {
             }
             names.extend(["core", "user", "pallet", "bootstrap"].map(|group| format!("{group}/{software}")));
         } else {
+            // A -dev pallet has the plain pallet's version, and what Java 25 compiles does not run on 21.
+            let closest = self.closest_version(catalogue);
+            let is_plain = closest.as_ref().is_none_or(|name| name.ends_with(software));
             // stagex's pallets run as root and have their tools.
-            if for_building || self.family == Family::Stagex || is_in("gcc go rust", software) {
+            if for_building && is_plain || self.family == Family::Stagex || is_in("gcc go rust", software) {
                 names.push(dev.clone());
             }
-            names.extend(self.closest_version(catalogue));
+            names.extend(closest);
             names.push(format!("pallet/{software}"));
             match software {
                 "base" => {}
@@ -209,7 +212,7 @@ mod tests {
             ("golang:1", false, Some("pallet/go-dev")),
             ("eclipse-temurin:21-jre", false, Some("pallet/jre")),
             ("eclipse-temurin:17", true, Some("pallet/java-21")),
-            ("maven:3.9-eclipse-temurin-24", true, Some("pallet/java")),
+            ("maven:3.9-eclipse-temurin-24", true, Some("pallet/java-dev")),
             ("postgres:15.99", false, Some("pallet/postgresql")),
             ("postgres:17", false, Some("pallet/postgresql-17")),
             ("postgres", false, Some("pallet/postgresql-18")),

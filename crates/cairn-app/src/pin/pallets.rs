@@ -14,7 +14,7 @@ const BUILD_TOOLS: &str = "autoconf automake bash binutils brotli bsd-headers bz
     patch perl pkgconf sed tar xz zlib zstd";
 
 /// Pallets, and further packages that each of them has in full.
-const CONTENTS: [(&str, &str); 13] = [
+const CONTENTS: [(&str, &str); 14] = [
     ("clang-dev rust-dev", "clang cmake compiler-rt libcxx libunwind llvm ninja python"),
     ("rust-dev", "clippy mold protobuf rust rustfmt"),
     ("elixir-dev", "rebar3"),
@@ -23,6 +23,7 @@ const CONTENTS: [(&str, &str); 13] = [
     ("node-dev python python-dev", "python"),
     ("php-dev python-dev ruby-dev", "libffi"),
     ("perl", "perl"),
+    ("java-dev", "ant dejavu-fonts fontconfig maven procps"),
     ("ruby ruby-dev", "ruby"),
     ("ruby-dev", "libyaml"),
     ("java java-21 jre node python ruby", "musl"),
@@ -95,6 +96,9 @@ mod tests {
                 text.contains("USER 1000:1000\nWORKDIR /home/user"),
                 "{pallet}"
             );
+            let has_openssl = copied.iter().any(|package| package == "core/openssl")
+                || text.contains("--from=core/openssl /usr/bin/openssl ");
+            assert!(has_openssl || pallet.base() == "static", "{pallet} lacks openssl, which wget runs");
             if let Some((uid, gid)) = database_user(&pallet).and_then(|user| user.split_once(':')) {
                 assert!(text.contains(&format!("install -d -o {uid} -g {gid} ")), "{pallet}");
             }

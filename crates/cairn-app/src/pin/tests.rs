@@ -20,7 +20,7 @@ use crate::publishers::Download;
 const VERSIONS: [(&str, &str); 8] = [
     ("python python-dev", "3.13.2"),
     ("node node-dev", "24.1.0"),
-    ("java jre", "25.0.1"),
+    ("java java-dev jre", "25.0.1"),
     ("java-21", "21.0.1"),
     ("postgresql", "15.1"),
     ("postgresql-17", "17.1"),

@@ -59,7 +59,8 @@ impl Stage<'_, '_> {
         }
         let offset = range(self.document.recipe.stages[self.index].span).start;
         match original.name.as_str() {
-            "maven" => self.require(offset, "user/maven"),
+            // Maven's test runner needs an option that busybox's ps lacks.
+            "maven" => self.require(offset, "user/maven user/procps"),
             "cc" => self.require(offset, "core/gcc-runtime"),
             "uv" => self.setup.push(install_uv(&original.tag, &["uv", "uvx"], "/usr/local/bin/")),
             "nginx-unprivileged" => {
@@ -114,11 +115,6 @@ impl Stage<'_, '_> {
         }
         if original.has_setuptools() && self.needs_setuptools(line) && self.state.done.insert("setuptools") {
             self.setup.push(INSTALL_SETUPTOOLS.to_owned());
-        }
-        // busybox's wget runs openssl for HTTPS.
-        let needs_openssl = runs("openssl") || runs("wget") && !line.text.contains("http://");
-        if needs_openssl && !is_in("nginx node python", &original.software) {
-            self.require(line.range.start, "core/openssl");
         }
         if runs("corepack") {
             // Corepack has its own command called yarn, which replaces any other.
