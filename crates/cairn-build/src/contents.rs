@@ -1,6 +1,5 @@
 //! The files of an image as a container sees them, read straight from its layers.
 
-use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Read, Seek, SeekFrom};
 
@@ -8,12 +7,12 @@ use cairn_core::image::Image;
 use cairn_core::store::Store;
 use cairn_core::tar::{self, Entry, Kind};
 
-use crate::diff::{self, File, Side};
+use crate::diff::{self, File, Files, Side};
 
 /// Every layer was checked against its digest when this was made.
 pub struct Contents<'a> {
     store: &'a Store,
-    files: BTreeMap<Vec<u8>, File>,
+    files: Files,
 }
 
 impl<'a> Contents<'a> {
@@ -40,6 +39,13 @@ impl<'a> Contents<'a> {
         };
         (&theirs.entry.kind, theirs.digest) != (&entry.kind, ours.digest)
             && content(self).is_none_or(|ours| Some(ours) != content(other))
+    }
+
+    /// Whether `other` has one of these entries too, with the same content, mode and owner.
+    pub fn repeats(&self, entry: &Entry, other: &Contents<'_>) -> bool {
+        let is_same =
+            |theirs: &File| theirs.entry == *entry && theirs.digest == self.files[&entry.path].digest;
+        other.files.get(&entry.path).is_some_and(is_same)
     }
 
     /// Lays the files of `other` over these.

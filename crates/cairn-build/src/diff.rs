@@ -85,6 +85,12 @@ pub enum Change {
         first: Digest,
         second: Digest,
     },
+    /// Two layers, of which only one has `file`. The other image gets the same file from another layer.
+    Repeated {
+        first: Digest,
+        second: Digest,
+        file: String,
+    },
     Config(&'static str),
 }
 
@@ -109,10 +115,16 @@ impl fmt::Display for Difference {
                 write!(f, "{part}{comma}byte {offset}: \"{first}\" / \"{second}\" ({cause})")
             }
             Change::Large { first, second } => write!(f, "content {first} / {second}"),
+            Change::Repeated { first, second, file } => {
+                write!(f, "content {first} / {second} (only one of them has /{})", visible_line(file))
+            }
             Change::Config(field) => write!(f, "{field} differs"),
         }
     }
 }
+
+/// The files of an image, by path.
+pub(crate) type Files = BTreeMap<Vec<u8>, File>;
 
 /// A file as one image has it.
 pub(crate) struct File {
@@ -140,14 +152,26 @@ pub fn images(first: Side<'_>, second: Side<'_>, known: &Known) -> Result<Vec<Di
         found.push(Difference { path: lossy(path), change: Change::OnlySecond });
     }
     if found.is_empty() {
-        let pairs = (1..).zip(first.image.layers.iter().zip(&second.image.layers));
-        found.extend(pairs.filter(|(_, (a, b))| a.digest != b.digest).map(|(number, (a, b))| Difference {
-            path: format!("layer {number}"),
-            change: Change::Large { first: a.digest, second: b.digest },
-        }));
+        for (number, (one, two)) in (1..).zip(first.image.layers.iter().zip(&second.image.layers)) {
+            if one.digest != two.digest {
+                let change = layer_change((one.digest, &a), (two.digest, &b));
+                found.push(Difference { path: format!("layer {number}"), change });
+            }
+        }
     }
     found.sort_by_key(|difference| !matches!(difference.change, Change::Content { is_text: true, .. }));
     Ok(found)
+}
+
+/// How two layers differ, although their images have the same files.
+fn layer_change((first, a): (Digest, &Files), (second, b): (Digest, &Files)) -> Change {
+    let is_in_one_only = |(one, two): &(&File, &File)| {
+        one.entry.kind != Kind::Dir && (one.layer == first) != (two.layer == second)
+    };
+    match a.values().zip(b.values()).find(is_in_one_only) {
+        Some((file, _)) => Change::Repeated { first, second, file: lossy(&file.entry.path) },
+        None => Change::Large { first, second },
+    }
 }
 
 /// The content of one file of an image, however large; `None` if there is no such file.
@@ -199,13 +223,13 @@ impl<R: Read> Read for Hashed<'_, R> {
 }
 
 /// The files of an image by path. Every byte of the layers is hashed.
-pub(crate) fn files(side: Side<'_>) -> Result<BTreeMap<Vec<u8>, File>, Error> {
+pub(crate) fn files(side: Side<'_>) -> Result<Files, Error> {
     read_files(side, false)
 }
 
 /// The same; with `unlinked`, a hard link is a copy of its file.
-pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<BTreeMap<Vec<u8>, File>, Error> {
-    let mut files: BTreeMap<Vec<u8>, File> = BTreeMap::new();
+pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<Files, Error> {
+    let mut files = Files::new();
     for layer in &side.image.layers {
         let layer = layer.digest;
         let path = side.blobs.join(layer.hex());
@@ -249,7 +273,7 @@ fn open(path: &Path) -> Result<BufReader<fs::File>, Error> {
     Ok(BufReader::with_capacity(1 << 20, file))
 }
 
-fn remove_inside(files: &mut BTreeMap<Vec<u8>, File>, dir: &[u8]) {
+fn remove_inside(files: &mut Files, dir: &[u8]) {
     let first = [dir, b"/"].concat();
     let inside =
         files.range(first.clone()..).map(|(path, _)| path).take_while(|path| path.starts_with(&first));
@@ -370,5 +394,26 @@ mod tests {
             assert!(line.starts_with(start), "{line}");
         }
         assert_eq!(content.expect("it is there").as_deref(), Some(&b"b one"[..]));
+    }
+
+    #[test]
+    fn a_file_that_only_one_engine_writes_again_is_named() {
+        let blobs = std::env::temp_dir().join(format!("cairn-diff-repeated-{}", std::process::id()));
+        fs::create_dir_all(&blobs).expect("a temporary directory can be made");
+        let twice = image(&blobs, &[&["d/", "d/shared"], &["b", "d/", "d/shared"]], "");
+        let once = image(&blobs, &[&["d/", "d/shared"], &["b"]], "");
+        let removed = image(&blobs, &[&["d/", "d/shared", "temporary"], &["b", "-temporary"]], "");
+        let side = |image| Side { image, blobs: &blobs };
+        let found = [(&twice, &once), (&once, &twice), (&removed, &once)]
+            .map(|(first, second)| images(side(first), side(second), &Known::default()));
+        fs::remove_dir_all(&blobs).expect("ours");
+        let [forwards, backwards, hidden] = found.map(|found| found.expect("both are whole"));
+        for found in [forwards, backwards] {
+            let [line] = &found.iter().map(ToString::to_string).collect::<Vec<_>>()[..] else {
+                panic!("{found:?}")
+            };
+            assert!(line.starts_with("layer 2: ") && line.ends_with("has /d/shared)"), "{line}");
+        }
+        assert!(matches!(hidden[0].change, Change::Large { .. }), "{hidden:?}");
     }
 }

@@ -33,11 +33,18 @@ pub struct Finding {
     pub is_warning: bool,
 }
 
+const COPIED_TWICE: &str = "copied-twice";
+
 /// Rules that are newer than a released version. A tree that passed then must still pass, so these only warn.
-const WARNINGS: [&str; 7] =
-    ["generated", "library", "loader", "origin", "overwrite", "second-place", "shared-archive"];
+const WARNINGS: [&str; 8] =
+    [COPIED_TWICE, "generated", "library", "loader", "origin", "overwrite", "second-place", "shared-archive"];
 
 impl Finding {
+    /// The other rules for applications are as old as applications, so they are errors there.
+    pub fn is_warning_in_application(&self) -> bool {
+        self.rule == COPIED_TWICE
+    }
+
     /// One about a whole file.
     fn about(rule: &'static str, place: String, message: String, hint: String) -> Finding {
         let shown = format!("{place}: {message} [{rule}]\n       = {hint}");

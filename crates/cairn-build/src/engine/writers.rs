@@ -20,7 +20,11 @@ impl Engine {
         let chain = build.run().ok()?.chain;
         let writer = |difference: &Difference| match &difference.change {
             // A whole layer differs, in a file that a later step removes.
-            Change::Large { first, .. } if build.writers.contains_key(first) => build.writers.get(first),
+            Change::Large { first, .. } | Change::Repeated { first, .. }
+                if build.writers.contains_key(first) =>
+            {
+                build.writers.get(first)
+            }
             _ => build.writer(&chain, &difference.path),
         };
         Some(differences.iter().map(|difference| writer(difference).cloned()).collect())

@@ -97,6 +97,7 @@ fn fix(difference: &Difference) -> Option<String> {
         Change::Large { .. } if path.starts_with("/layer ") => {
             "a later line removes or replaces the file that differs; do that in the same RUN"
         }
+        Change::Repeated { .. } => "copy that file only once; engines disagree on whether to write it again",
         Change::Content { cause, .. } => fix_for(*cause)?,
         _ => return None,
     };

@@ -10,11 +10,11 @@ use cairn_core::tar::{Entry, Kind};
 use cairn_core::text::count;
 use cairn_core::tree::{Configs, Package};
 
-use super::Finding;
+use super::{COPIED_TWICE, Finding};
 use crate::linkage;
 use crate::update::upstream::borrows_version;
 
-/// Missing loaders and libraries, and files that one image overwrites in another.
+/// Missing loaders and libraries, files that one image overwrites in another, and files that are copied twice.
 pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Finding>> {
     // A compiled package gets its libraries from whoever uses it, and so does a part that is split off from one.
     let is_part = package.name.group() != "pallet"
@@ -42,12 +42,12 @@ pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Fi
         let message = format!("{program} needs the {rule} {file}, which is missing from the image");
         found.push(Finding::about(rule, place.clone(), message, hint.to_owned()));
     }
-    found.extend(overwritten(engine, package, &image, &place)?);
+    found.extend(overlaps(engine, package, &image, &place)?);
     Ok(found)
 }
 
-/// Looks at each `COPY --from=IMAGE . /` of the last stage. A line that names a file overwrites on purpose.
-fn overwritten(engine: &Engine, package: &Package, image: &Image, place: &str) -> Result<Vec<Finding>> {
+/// Compares the layer of each `COPY` in the last stage with the files below it.
+fn overlaps(engine: &Engine, package: &Package, image: &Image, place: &str) -> Result<Vec<Finding>> {
     let stages = Configs::new(&engine.tree).plan(package).map(|plan| plan.stages).unwrap_or_default();
     let is_image = |from: &CopyFrom| match from {
         CopyFrom::Stage(stage) => {
@@ -64,21 +64,42 @@ fn overwritten(engine: &Engine, package: &Package, image: &Image, place: &str) -
     let (mut below, mut found) = (read(base)?, Vec::new());
     for (step, layer) in steps.iter().zip(layers) {
         let layer = read(&[*layer])?;
-        let mut files = layer.entries();
-        files.retain(|entry| layer.conflicts(entry, &below) && !is_busybox(&below, entry));
-        if let (Op::Copy(copy), Some(first)) = (&step.op, files.first())
-            && is_image(&copy.from)
-            && copy.sources == ["/"]
-        {
-            let first = String::from_utf8_lossy(&first.path);
-            let message =
-                format!("this line overwrites {}, beginning with /{first}", count(files.len(), "file"));
-            let hint = "leave one of the images out, or copy only the paths that you need".to_owned();
-            found.push(Finding::about("overwrite", format!("{place}:{}", step.line), message, hint));
+        if let Op::Copy(copy) = &step.op {
+            let place = format!("{place}:{}", step.line);
+            // A line that names a file overwrites it on purpose.
+            if is_image(&copy.from) && copy.sources == ["/"] {
+                found.extend(overwritten(&layer, &below, &place));
+            }
+            // Every engine writes the files of the context, and those of `--link`.
+            if copy.from != CopyFrom::Context && !copy.link {
+                found.extend(copied_twice(&layer, &below, &place));
+            }
         }
         below.extend(layer);
     }
     Ok(found)
+}
+
+fn overwritten(layer: &Contents<'_>, below: &Contents<'_>, place: &str) -> Option<Finding> {
+    let files = summary(layer, |entry| layer.conflicts(entry, below) && !is_busybox(below, entry))?;
+    let hint = "leave one of the images out, or copy only the paths that you need".to_owned();
+    Some(Finding::about("overwrite", place.to_owned(), format!("this line overwrites {files}"), hint))
+}
+
+/// cairn writes a file again if one of its copies went through a stage. The other engines leave it out.
+fn copied_twice(layer: &Contents<'_>, below: &Contents<'_>, place: &str) -> Option<Finding> {
+    let files = summary(layer, |entry| entry.kind != Kind::Dir && layer.repeats(entry, below))?;
+    let message = format!("this line repeats {files}, so another engine may get another digest");
+    let hint = "copy each file only once, or copy both images into the same stage first".to_owned();
+    Some(Finding::about(COPIED_TWICE, place.to_owned(), message, hint))
+}
+
+/// Counts the chosen entries and names the first, if there is one.
+fn summary(layer: &Contents<'_>, is_chosen: impl Fn(&Entry) -> bool) -> Option<String> {
+    let mut files = layer.entries();
+    files.retain(|entry| is_chosen(entry));
+    let first = String::from_utf8_lossy(&files.first()?.path);
+    Some(format!("{}, beginning with /{first}", count(files.len(), "file")))
 }
 
 /// busybox's commands are links that are meant to be replaced by the full programs.

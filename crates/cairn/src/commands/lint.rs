@@ -85,14 +85,14 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
 
 /// Builds the application if need be, since only its image is checked.
 fn run_application(workspace: &Workspace, name: &Name, output: Output) -> Result<()> {
-    let warnings = usize::from(workspace.warn_of_untracked_files());
+    let untracked = usize::from(workspace.warn_of_untracked_files());
     let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let (package, targets) = (&engine.tree.packages[name], std::slice::from_ref(name));
     workspace.fetch(&engine, targets, false)?;
     let found = assembly::lint(&engine, package, &engine.build(targets)?[0].record.image)?;
-    // These rules are as old as applications, so none is only a warning.
-    found.iter().for_each(|finding| report(package, finding, false, output));
-    conclude(found.len(), warnings, name.as_str(), output)
+    found.iter().for_each(|finding| report(package, finding, finding.is_warning_in_application(), output));
+    let warnings = found.iter().filter(|finding| finding.is_warning_in_application()).count();
+    conclude(found.len() - warnings, warnings + untracked, name.as_str(), output)
 }
 
 fn conclude(problems: usize, warnings: usize, checked: &str, output: Output) -> Result<()> {
