@@ -8,6 +8,8 @@
 //!                         # CVE-2026-2: LDAP is not built.     or the reason why not
 //! ```
 
+mod hunks;
+
 use crate::archive::{self, Error, Limits};
 use cairn_core::text::cve_numbers;
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,20 +64,32 @@ impl Fixes {
         fixed.into_iter().filter(|number| !known.contains(number)).collect()
     }
 
-    /// The patches that name one of `cves`.
+    /// The patches that name one of `cves`, and the earlier ones that those build on, in Debian's order.
     pub fn patches_for(&self, cves: &[String]) -> Vec<&str> {
-        self.names().filter(|name| self.cves_of(name).iter().any(|cve| cves.contains(cve))).collect()
+        let mut chosen: Vec<&str> = Vec::new();
+        for name in self.names().rev() {
+            let is_fix = self.cves_of(name).iter().any(|cve| cves.contains(cve));
+            if is_fix || chosen.iter().any(|later| hunks::builds_on(self.text(later), self.text(name))) {
+                chosen.push(name);
+            }
+        }
+        chosen.reverse();
+        chosen
     }
 
     /// The patches that Debian applies, in order.
-    fn names(&self) -> impl Iterator<Item = &str> {
+    fn names(&self) -> impl DoubleEndedIterator<Item = &str> {
         let names = self.series.lines().filter_map(|line| line.split_whitespace().next());
         names.filter(|name| !name.starts_with('#'))
     }
 
     /// The CVEs in the name and text of a patch.
     fn cves_of(&self, patch: &str) -> Vec<String> {
-        [patch, self.patches.get(patch).map_or("", String::as_str)].map(cve_numbers).concat()
+        [patch, self.text(patch)].map(cve_numbers).concat()
+    }
+
+    fn text(&self, patch: &str) -> &str {
+        self.patches.get(patch).map_or("", String::as_str)
     }
 
     /// The CVEs in the changelog entries, newest first, up to the first version that `is_old` accepts.
@@ -176,5 +190,22 @@ mod tests {
             "# CVE-2026-1002: not built.\nRUN grep CVE debian/patches/series | while read -r fix; do :; done";
         assert_eq!(missing(older), ["CVE-2026-1003"]);
         assert_eq!(missing("RUN make").len(), 3);
+    }
+
+    #[test]
+    fn a_fix_comes_with_the_patches_that_it_needs_in_order_to_apply() {
+        let patches = [
+            ("first", "+one"),
+            ("unrelated", "+other"),
+            ("second", " one\n+two"),
+            ("CVE-2026-1001", "-two\n+three\n later"),
+            ("later", " three\n+later"),
+        ];
+        let fixes = Fixes {
+            series: patches.map(|(name, _)| name).join("\n"),
+            patches: patches.map(|(name, hunk)| (name.to_owned(), format!("+++ b/x.c\n@@\n{hunk}\n"))).into(),
+            ..Fixes::default()
+        };
+        assert_eq!(fixes.patches_for(&["CVE-2026-1001".to_owned()]), ["first", "second", "CVE-2026-1001"]);
     }
 }
