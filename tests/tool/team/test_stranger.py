@@ -33,6 +33,12 @@ def serve_evidence(tree: Path) -> None:
 
 
 class Site(unittest.TestCase):
+    def test_an_export_says_which_trusted_images_podman_will_reject(self) -> None:
+        team = Team()
+        said = team.run("uma", f"cairn policy export policy --from {HOST} --root {team.fingerprint}")
+        rejected = re.search(r"will reject \d+ trusted packages, such as (\S+):", said)[1]
+        self.assertEqual((team.skopeo_takes(rejected), team.skopeo_takes(PALLET)), (False, True))
+
     def test_a_site_is_never_trusted_on_its_own_word(self) -> None:
         team = Team()
         team.run("uma", f"cairn pull {HOST}/{PALLET}", 4)

@@ -16,6 +16,7 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
+use cairn_core::text::count;
 use cairn_core::tree::Name;
 use cairn_trust::people::Person;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
@@ -46,6 +47,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
             "podman and skopeo will reject new images of {group}: too few reproducers have OpenPGP keys"
         ));
     }
+    note_uncheckable(export);
     let with_files = policy(export, &|set| {
         let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
         write_whole(&path, &export.keyring(set)?)?;
@@ -135,6 +137,21 @@ fn package_rules(
 /// The admitted images that have a vote in the form that podman reads. Rules for the others would only repeat keys.
 fn checkable(package: &Package) -> impl Iterator<Item = &Version> {
     package.admitted().filter(|version| !version.verdict.votes.is_empty())
+}
+
+/// Says which packages cairn accepts and podman does not, because no vote has the form that podman reads.
+fn note_uncheckable(export: &Export<'_>) {
+    let is_uncheckable =
+        |package: &Package| package.admitted().next().is_some() && checkable(package).next().is_none();
+    let names: Vec<&Name> =
+        export.packages.iter().filter(|(_, package)| is_uncheckable(package)).map(|(name, _)| name).collect();
+    if let Some(first) = names.first() {
+        export.output.note(&format!(
+            "podman and skopeo will reject {}, such as {first}: they read only votes that were signed with gpg, \
+             one image at a time",
+            count(names.len(), "trusted package")
+        ));
+    }
 }
 
 fn warn_of_lookalikes(export: &Export<'_>, name: &Name, package: &Package) {
