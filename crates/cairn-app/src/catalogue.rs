@@ -200,7 +200,10 @@ impl Catalogue {
         if !verdict.status().is_rejected() {
             return None;
         }
-        Some(format!("{name} is {}: {}", verdict.status().name(), verdict.summary()))
+        let (status, summary) = (verdict.status().name(), verdict.summary());
+        // The reason for a withdrawal usually begins with that word.
+        let label = if summary.starts_with(status) { String::new() } else { format!("{status}: ") };
+        Some(format!("{name} is {label}{summary}"))
     }
 
     /// Records what a build needs to accept the current image of a package.

@@ -217,6 +217,7 @@ class Pins(ApplicationTest):
         self.world.cairn("ada", "withdraw", TOP, "--reason=broken")
         self.world.publish()
         self.assertIn("broken", self.cairn("verify", ".", status=4))
+        self.assertRegex(self.cairn("pin", "--check", status=4), "is withdrawn: (?!withdrawn).*broken")
         published = ["verify", "--from", self.root / "site", "--root", self.cairn("policy", "show").split()[2]]
         self.assertIn("broken", by("stranger", *published, status=4))
         by("bob", "sign", ".", status=1)
