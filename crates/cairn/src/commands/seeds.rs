@@ -24,7 +24,11 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
     if args.generated {
         let no_records =
             || Failure::usage("--generated is for packages in a tree with the directory provenance");
-        for (archive, lines) in unchecked.ok_or_else(no_records)? {
+        let unchecked = unchecked.ok_or_else(no_records)?;
+        if unchecked.is_empty() {
+            output.note("The records in provenance/ leave no build file to read.");
+        }
+        for (archive, lines) in unchecked {
             lines.iter().for_each(|line| show_unchecked(&archive, line, output));
         }
         return Ok(());
