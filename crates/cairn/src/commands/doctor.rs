@@ -138,31 +138,16 @@ fn engine(engine: Foreign) -> Check {
             format!("{version}, but its daemon is not running (optional)"),
             Some("systemctl start docker, or export DOCKER_HOST=unix:///PATH".to_owned()),
         ),
-        Some(version) => match lacks(engine) {
-            Some((what, fix)) => (format!("{version}, and {what}"), Some(fix.to_owned())),
-            None => (version, None),
-        },
+        Some(version) if lacks_newuidmap(engine) => (
+            format!("{version}, and it cannot give files to several users"),
+            Some("apt-get install uidmap".to_owned()),
+        ),
+        Some(version) => (version, None),
     };
     Check { name, ok: true, fix, found }
 }
 
-/// What Podman and Buildah need besides themselves.
-fn lacks(engine: Foreign) -> Option<(&'static str, &'static str)> {
-    let program = |name: &str| {
-        ["/usr/bin", "/usr/sbin", "/usr/local/bin"]
-            .iter()
-            .any(|directory| Path::new(directory).join(name).exists())
-    };
-    if engine == Foreign::Docker {
-        return None;
-    }
-    if !rustix::process::geteuid().is_root() && !program("newuidmap") {
-        return Some(("it cannot give files to several users", "apt-get install uidmap"));
-    }
-    // crun refuses to run where both control group hierarchies are mounted.
-    let hybrid = Path::new("/sys/fs/cgroup/unified").exists();
-    if hybrid && !program("runc") {
-        return Some(("crun cannot run here", "apt-get install runc"));
-    }
-    None
+/// Without root, Podman and Buildah need `newuidmap`. They need no OCI runtime, because cairn has them use chroot.
+fn lacks_newuidmap(engine: Foreign) -> bool {
+    engine != Foreign::Docker && !rustix::process::geteuid().is_root() && !is_program("newuidmap")
 }
