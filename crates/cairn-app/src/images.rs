@@ -53,15 +53,19 @@ pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
 
 /// What to do if the last place to be asked has failed for this reason.
 fn hint(name: &str, why: &str) -> String {
+    let repository = pins::repository(name);
     let says = |signs: &[&str]| signs.iter().any(|sign| why.to_lowercase().contains(sign));
     if says(&["cannot run skopeo"]) {
         "install skopeo, which reads from registries, or set CAIRN_IMAGES to a place that has the image"
             .to_owned()
     } else if why.starts_with(PREFIX) && says(&["unauthorized", "authentication required", "denied", " 401"])
     {
-        let repository = pins::repository(name);
         let host = repository.split('/').next().unwrap_or_default();
         format!("run skopeo login {host}; skopeo does not use the credsStore in Docker's settings")
+    } else if let Some(package) = repository.strip_prefix("localhost/").and_then(pins::package) {
+        format!(
+            "run cairn build {package} in the package tree, or set CAIRN_IMAGES to a place that has the image"
+        )
     } else {
         "check the name and the digest, or set CAIRN_IMAGES to a place that has the image".to_owned()
     }
@@ -265,6 +269,12 @@ fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) ->
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn an_own_build_that_is_missing_gets_the_command_that_builds_it() {
+        assert!(hint("localhost/pallet/python:3.13", "").starts_with("run cairn build pallet/python in"));
+        assert!(hint("images.example/pallet/python", "").starts_with("check the name"));
+    }
 
     #[test]
     fn a_manifest_cannot_ask_for_a_huge_blob_or_one_from_another_host() {
