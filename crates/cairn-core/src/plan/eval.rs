@@ -154,7 +154,11 @@ fn find_target(recipe: &Recipe, stages: &Stages<'_>, target: Option<&str>) -> Re
     stages.by_name(target).or(number).ok_or_else(|| {
         let names: Vec<&str> = recipe.stages.iter().filter_map(|stage| stage.name.as_deref()).collect();
         let last = recipe.stages.last().map(|stage| stage.span).unwrap_or_default();
-        let expected = format!("one of {}", names.join(" "));
+        let expected = if names.is_empty() {
+            format!("a stage with that name, as in FROM … AS {target}")
+        } else {
+            format!("one of {}", names.join(" "))
+        };
         recipe.error(last, format!("there is no stage {target:?}"), expected)
     })
 }

@@ -182,6 +182,15 @@ fn a_source_is_named_without_its_mirror() {
 }
 
 #[test]
+fn an_unknown_target_is_explained_even_if_no_stage_has_a_name() {
+    for (text, expected) in [("FROM scratch AS a\n", "one of a"), ("FROM scratch\n", "FROM … AS b")] {
+        let recipe = parse("f", text).unwrap_or_else(|error| panic!("{error}"));
+        let error = plan(&recipe, Some("b"), &BTreeMap::new(), &|_| None).expect_err("there is no stage b");
+        assert!(error.to_string().ends_with(expected), "{error}");
+    }
+}
+
+#[test]
 fn what_a_recipe_needs_is_known_without_building() {
     let sum = "b".repeat(64);
     let recipe = parse(
