@@ -144,6 +144,10 @@ impl Error {
                 crate::drivers::DriverError::Engine(error) if error.missing => {
                     command("doctor    # says how to install it")
                 }
+                // The engine has not started, so there is no log.
+                crate::drivers::DriverError::Refused(_) | crate::drivers::DriverError::Unsupported(_) => {
+                    advice("leave out --engine to build with cairn's own")
+                }
                 _ => vec![Hint::Log(package.clone())],
             },
             Self::NotBuilt { need, .. } => command(&format!("build {need}")),
