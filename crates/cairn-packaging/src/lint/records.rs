@@ -22,17 +22,24 @@ impl Recorded {
     pub fn lint(&self, package: &Package) -> Result<Vec<Finding>> {
         let Some(records) = &self.generated else { return Ok(Vec::new()) };
         let mut findings = Vec::new();
-        let mut warn = |rule, message| {
-            let hint = format!("cairn update --records {}", package.name);
+        let name = &package.name;
+        let mut warn = |rule, message, hint| {
             findings.push(Finding::about(rule, package.path_of(RECIPE), message, hint));
         };
         for (checksum, source) in &package.needs.sources {
             let file = source.url.file_name();
             if !self.origins.contains_key(checksum) {
-                warn("origin", format!("{file} has no recorded origin"));
+                warn(
+                    "origin",
+                    format!("{file} has no recorded origin"),
+                    format!("cairn update --records=origins {name}"),
+                );
             }
             if generated::applies(&package.name, &source.url) && records.get(checksum)?.is_none() {
-                warn("generated", format!("the generated files of {file} have not been checked"));
+                let hint = format!(
+                    "cairn update --records {name}    # first builds autoconf and the other generators"
+                );
+                warn("generated", format!("the generated files of {file} have not been checked"), hint);
             }
         }
         Ok(findings)
