@@ -17,6 +17,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
 use cairn_core::index::{Descriptor, Index};
 use cairn_core::json::Value;
+use cairn_core::layout::LOCAL;
 use cairn_core::reference::{split_tag, url};
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
@@ -62,7 +63,7 @@ fn hint(name: &str, why: &str) -> String {
     {
         let host = repository.split('/').next().unwrap_or_default();
         format!("run skopeo login {host}; skopeo does not use the credsStore in Docker's settings")
-    } else if let Some(package) = repository.strip_prefix("localhost/").and_then(pins::package) {
+    } else if let Some(package) = repository.strip_prefix(LOCAL).and_then(pins::package) {
         format!(
             "run cairn build {package} in the package tree, or set CAIRN_IMAGES to a place that has the image"
         )
@@ -105,7 +106,7 @@ pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
 fn registry(name: &str) -> Option<String> {
     let repository = pins::repository(name);
     // `localhost` without a port is the name of images that are in no registry.
-    if repository.starts_with("localhost/") { None } else { Some(format!("{PREFIX}{}", url(&repository))) }
+    if repository.starts_with(LOCAL) { None } else { Some(format!("{PREFIX}{}", url(&repository))) }
 }
 
 fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
