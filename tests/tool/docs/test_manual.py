@@ -6,7 +6,7 @@ import sys
 
 from application import SHELL, ApplicationTest
 from guide import GuideTest
-from manual import PAGES, mentions
+from manual import PAGES, mentions, section
 from programs import static_busybox
 from world import CAIRN, CHECKOUT, run
 
@@ -28,6 +28,13 @@ class Reference(ApplicationTest):
             with self.subTest(page=page.name):
                 outside_fences = re.sub(r"(?ms)^```.*?^```", "", page.read_text())
                 self.assertEqual(re.findall(r"(?m)^\n {4}[A-Z][a-z]+ .*[.:]$", outside_fences), [])
+
+    def test_every_pallet_that_runs_as_root_is_named(self) -> None:
+        pallets = {file.parent.name: file.read_text() for file in CHECKOUT.glob("packages/pallet/*/Containerfile")}
+        as_root = {name for name, text in pallets.items() if not re.search(r"(?m)^USER [1-9]", text.split("\nFROM ")[-1])}
+        exceptions = re.search(r"(?s)Only (.*?) run as root", section("docs/guides/running.md", "Pallets"))[1]
+        named = set(re.findall(r"`pallet/(.*?)`", exceptions))
+        self.assertEqual(as_root, named | {name for name in pallets if name.endswith("-dev")})
 
     def test_generated_tables_are_current(self) -> None:
         ended = run(sys.executable, CHECKOUT / "tools/packages/figures", "--check", CAIRN=CAIRN)
