@@ -1,11 +1,13 @@
-"""Types the tour's commands into one shell, and compares what they print with the page."""
+"""Types the tour's commands into a shell at a terminal, and compares what they print with the page."""
 
+import contextlib
 import os
 import re
-import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+
+from terminal import Shell
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 
@@ -25,14 +27,20 @@ class Tour(unittest.TestCase):
         (clone / "target/release").mkdir(parents=True)
         (clone / "target/release/cairn").symlink_to(Path(os.environ["CAIRN"]).resolve())
         tour = steps("docs/guides/tour.md")
-        script = "exec 2>&1\n" + "".join(f'{command}\necho "<status $?>"\n' for command, _ in tour)
-        output = subprocess.check_output(["bash", "-c", script], cwd=clone, stdin=subprocess.DEVNULL, text=True)
-        results = re.findall(r"(?s)(.*?)<status (\d+)>\n", output)
-
         self.assertGreater(len(tour), 20)
-        for (command, shown), (printed, status) in zip(tour, results, strict=True):
+        # A failure never reaches the tour's own clean-up.
+        scratch = self.enterContext(tempfile.TemporaryDirectory(dir="/var/tmp"))
+        shell = self.enterContext(contextlib.closing(Shell(clone)))
+
+        for command, shown in tour:
+            answers = re.findall(r"(?m)\[y/N\] (.*)", "\n".join(shown))
+            printed, status = shell.type(command.replace("/var/tmp", scratch))
+            while status is None:
+                self.assertTrue(answers, f"the tour does not show this question:\n{printed}")
+                more, status = shell.type(answers.pop(0))
+                printed += more
             fails = any(line.startswith("Error:") for line in shown)
-            self.assertEqual(status != "0", fails, f"{command}\n{printed}")
+            self.assertEqual(status != 0, fails, f"{command}\n{printed}")
             lines = (re.escape(line).replace("…", ".*") for line in shown)
             self.assertRegex(printed, "(?m)" + "(?s:.*)".join(f"^{line}$" for line in lines), command)
 
