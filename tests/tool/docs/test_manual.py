@@ -74,6 +74,13 @@ class Guides(GuideTest):
         self.assertIn("equal user/hello", self.follow("docs/guides/packaging.md", "Adding a package", changes))
         self.assertIn(" hello 1.0\n", self.read("digests/user.txt"))
 
+    def test_the_readme_leads_from_an_official_image_to_a_reproduced_application(self) -> None:
+        shutil.rmtree(self.environment["CAIRN_HOME"])
+        self.environment["CAIRN_TREE"] = str(self.dir)
+        self.dir = self.root / "shop"
+        self.write("Dockerfile", "FROM python\nCOPY Dockerfile /\n")
+        self.assertIn("equal app/main", self.follow("README.md", "Your own application", {"reproduce": "reproduce --with none"}))
+
     def test_a_package_is_tested(self) -> None:
         self.assertIn("\ntested", self.follow("docs/guides/packaging.md", "The test"))
 
