@@ -5,6 +5,7 @@
 #   make reproduce            rebuild every package under other conditions, compare
 #   make clean reproduce      the same from nothing: what they need is rebuilt too
 #   make sign / make verify   vote for all new images with one signature (set CAIRN_PERSON) / count the votes
+#                             If others can commit to this file, type `cairn sign` instead.
 #   make test                 the tests of cairn itself; installs nothing.  make quick: seconds, while you edit
 #   make lint test-slow test-images   the linters, and the tests with other programs and real images (tests/README.md)
 #   make test-deps            install what the tests and linters use
