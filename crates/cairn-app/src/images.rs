@@ -12,13 +12,15 @@ use std::path::Path;
 
 use cairn_build::drivers::normal::Builder;
 use cairn_build::pinned;
+use cairn_client::indexes::{self, places, registry};
+use cairn_client::publishers::{Download, Publishers};
 use cairn_core::digest::{self, Digest};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
 use cairn_core::index::{Descriptor, Index};
 use cairn_core::json::Value;
 use cairn_core::layout::LOCAL;
-use cairn_core::reference::{split_tag, url};
+use cairn_core::reference::split_tag;
 use cairn_core::store::Store;
 use cairn_core::tar::{Accept, Reader};
 use cairn_core::url::is_url;
@@ -27,7 +29,6 @@ use cairn_packed::Packing;
 use cairn_trust::gate::Permit;
 use cairn_trust::pins;
 
-use crate::publishers::{Download, Publishers};
 pub use layout::import_layout;
 
 type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
@@ -77,36 +78,11 @@ pub fn fetch_permitted(from: &Publishers<'_>, permit: &Permit<'_, pins::Pin>) ->
     fetch(from, &permit.subject().name, permit.image())
 }
 
-pub(crate) fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
-    if cairn_core::platform::cross_package(name).is_some() {
-        return from.mirrors.clone();
-    }
-    let repository = pins::repository(name);
-    let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());
-    places.retain(|place| !place.starts_with("https://docker.io"));
-    places.extend(registry(name));
-    places
-}
-
-pub(crate) fn document(store: &Store, place: &str, digest: Digest) -> Attempt<Vec<u8>> {
-    let bytes = match RegistryClient::at(place) {
-        Some(registry) => registry.manifest(&digest.to_string())?,
-        None => cairn_fetch::image::document(store, place, &format!("blobs/sha256/{}", digest.hex()))?,
-    };
-    if Digest::of(&bytes) == digest { Ok(bytes) } else { Err(format!("what it sent is not {digest}").into()) }
-}
-
 /// The digest that a registry has under the tag in `name` now.
 pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
     let tag = split_tag(name).1.unwrap_or("latest");
     let place = registry(name).unwrap_or_default();
     Ok(Digest::of(&RegistryClient::at(&place).ok_or("no registry has it")?.manifest(tag)?))
-}
-
-fn registry(name: &str) -> Option<String> {
-    let repository = pins::repository(name);
-    // `localhost` without a port is the name of images that are in no registry.
-    if repository.starts_with(LOCAL) { None } else { Some(format!("{PREFIX}{}", url(&repository))) }
 }
 
 fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
@@ -165,7 +141,7 @@ fn download(store: &Store, registry: &RegistryClient<'_>, manifest: &Digest, par
 /// The manifest for this platform, below any indexes.
 fn manifest(from: &Publishers<'_>, place: &str, mut digest: Digest) -> Attempt<(Digest, Vec<u8>)> {
     for _ in 0..4 {
-        let bytes = self::document(from.store, place, digest)?;
+        let bytes = indexes::download(from.store, place, digest)?;
         let Some(index) = Index::of(&Value::parse(&bytes)?)? else { return Ok((digest, bytes)) };
         let entry = index.select(from.platform).and_then(blob);
         digest = entry.ok_or(format!("its index has no image for {}", from.platform))?.digest;

@@ -3,14 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use cairn_client::settings::Settings;
 use cairn_core::containerfile::{self, Kind, Recipe};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::{ARGUMENT, Platform};
 use cairn_core::tree::application::{self, GROUP, Selection};
 use cairn_core::tree::{Name, StatCache, Tree};
-
-use crate::locks;
-use crate::settings::Settings;
 
 /// What the command line says. It overrides the settings.
 #[derive(Debug, Default)]
@@ -59,7 +57,7 @@ pub fn tree(
     let mut recipe = containerfile::parse_application(&file.to_string_lossy(), &text)
         .map_err(|error| unreadable(&error))?;
     recipe.contexts = options.contexts;
-    let locks = locks::bind(dir, settings, options.platform, &mut recipe)?;
+    let locks = cairn_locks::bind(dir, &settings.locks, options.platform, &mut recipe)?;
     let mut args = settings.args.clone();
     args.extend(options.args);
     // As in Docker, an argument that no line declares changes nothing.

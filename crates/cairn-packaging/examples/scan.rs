@@ -2,8 +2,8 @@
 
 use std::fs::File;
 
-use cairn_packaging::archive::Limits;
 use cairn_packaging::scan;
+use cairn_packed::archive::Limits;
 
 fn main() {
     for path in std::env::args().skip(1) {

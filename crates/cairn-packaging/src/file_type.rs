@@ -2,7 +2,7 @@
 //!
 //! Names decide only where bytes cannot: a `.o` of an old machine has no magic.
 
-use crate::archive;
+use cairn_packed::archive;
 
 /// What a file is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

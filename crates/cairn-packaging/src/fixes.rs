@@ -10,8 +10,8 @@
 
 mod hunks;
 
-use crate::archive::{self, Error, Limits};
 use cairn_core::text::cve_numbers;
+use cairn_packed::archive::{self, Error, Limits};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 

@@ -3,10 +3,11 @@
 
 use std::io::Read;
 
-use crate::archive::{self, Error, Limits};
 use crate::licence;
 use crate::scan::Root;
 use cairn_core::url::split_scheme;
+use cairn_locks::lock::is_version;
+use cairn_packed::archive::{self, Error, Limits};
 
 /// How sources are built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -167,12 +168,6 @@ pub fn version(url: &str) -> Option<String> {
         .find_map(in_part)
         .map(|(_, version)| version)
         .filter(|version| is_version(version))
-}
-
-/// Whether `text` can stand as a version in a definition, where it must be one word without any syntax.
-pub fn is_version(text: &str) -> bool {
-    text.starts_with(|c: char| c.is_ascii_alphanumeric())
-        && text.bytes().all(|c| c.is_ascii_alphanumeric() || b".+~_-%".contains(&c))
 }
 
 #[cfg(test)]

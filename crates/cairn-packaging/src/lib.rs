@@ -1,4 +1,4 @@
-//! A packager's tools: [`new`], [`update`], [`lint`] and [`review`], and the readers of source archives below them.
+//! A packager's tools: [`new`], [`update`] and [`lint`], and the readers of source archives below them.
 //!
 //! ```text
 //! bytes ──archive::walk──> files ──file_type::of──> text, or what nobody can read
@@ -7,11 +7,10 @@
 //! ```
 //!
 //! Archives are never unpacked to disk or executed. Everything has a ceiling
-//! ([`archive::Limits`]), since an archive is a stranger's.
+//! ([`cairn_packed::archive::Limits`]), since an archive is a stranger's.
 
 #![forbid(unsafe_code)]
 
-pub mod archive;
 pub mod fixes;
 pub mod guess;
 
@@ -20,14 +19,12 @@ pub mod file_type;
 mod licence;
 pub mod linkage;
 pub mod lint;
-pub mod lock;
 pub mod mirror_table;
 pub mod new;
 pub mod opaque;
 pub mod opaque_list;
 mod packager;
 pub mod provenance;
-pub mod review;
 pub mod scan;
 pub mod update;
 mod variant;

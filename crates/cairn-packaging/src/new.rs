@@ -7,7 +7,6 @@
 pub mod locked;
 pub(crate) mod template;
 
-use crate::archive::Limits;
 use crate::mirror_table::Table;
 use crate::version::is_prerelease;
 use crate::{Packager, guess};
@@ -18,6 +17,7 @@ use cairn_core::url::is_http;
 use cairn_fetch::fetch::debian::spelled;
 use cairn_fetch::index::{Query, SourceIndex};
 use cairn_fetch::sources::{import, import_with};
+use cairn_packed::archive::Limits;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;

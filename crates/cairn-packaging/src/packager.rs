@@ -8,6 +8,7 @@ use cairn_core::store::{Store, TempDir};
 use cairn_core::tree::{Name, Tree, read_text};
 use cairn_fetch::fetch::Fetcher;
 use cairn_fetch::{snapshot, sources};
+use cairn_workspace::Workspace;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::path::Path;
@@ -22,7 +23,17 @@ pub struct Packager<'a> {
     pub report: &'a (dyn Report + Sync),
 }
 
-impl Packager<'_> {
+impl<'a> Packager<'a> {
+    pub fn of(workspace: &'a Workspace) -> Result<Packager<'a>> {
+        Ok(Packager {
+            root: workspace.root()?,
+            store: workspace.store()?,
+            tree: workspace.tree()?,
+            fetcher: workspace.fetcher()?,
+            report: workspace.ui(),
+        })
+    }
+
     /// Opens a source, which may be at `location` or at `more` places that `mirrors.tsv` does not have yet.
     pub(crate) fn download(&self, location: &str, more: &[String], checksum: &Digest) -> Result<File> {
         // A tree that names no snapshot archive is not sent there.

@@ -2,7 +2,7 @@
 //! `provenance/`, by source hash, and are never part of a digest.
 //!
 //! ```text
-//! origins     the table of origins, and which changes must stand out
+//! origins     the table of origins, and which changes must stand out (in `cairn-review`, like `signature`)
 //! lookup      finding an origin in Debian's indexes, with `signature`, or with `registries`
 //! check       running provenance/check on an archive, in the sandbox, with `generators`
 //! record      writing both kinds of record, for `cairn update --records`
@@ -11,18 +11,14 @@
 pub(crate) mod check;
 mod generators;
 pub(crate) mod lookup;
-pub mod origins;
 pub mod record;
 mod registries;
-pub(crate) mod signature;
 
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
 use cairn_core::plan::SourceUrl;
-use cairn_core::store::Store;
-use cairn_core::tree::{Name, read_text};
+use cairn_core::tree::Name;
+pub(crate) use cairn_review::provenance::{diff_path, origins, read, signature};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 
 /// New contents, by path in the tree.
 type Files = BTreeMap<String, String>;
@@ -37,14 +33,4 @@ pub(crate) struct Subject {
     pub pool: Option<String>,
     /// The key that signed it or its predecessor.
     pub key: Option<String>,
-}
-
-/// A file of the tree. A missing one is empty.
-pub(crate) fn read(root: &Path, path: &str) -> Result<String> {
-    Ok(read_text(root, path).map_err(doing(format!("read {path}")))?.unwrap_or_default())
-}
-
-/// The diffs from the last check of a source on this machine.
-pub(crate) fn diff_path(store: &Store, source: &Digest) -> PathBuf {
-    store.logs().join(format!("generated-{}.diff", source.hex()))
 }

@@ -13,8 +13,8 @@
 use std::io::{self, Cursor, Read};
 use std::mem;
 
-use crate::archive::{self, Error, Limits};
 use crate::file_type::{Kind, Look};
+use cairn_packed::archive::{self, Error, Limits};
 
 /// What parts the path of an archive from that of a file in it.
 pub const INSIDE: char = '!';

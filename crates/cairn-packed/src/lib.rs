@@ -9,9 +9,11 @@
 //! ```
 //!
 //! Whoever looks into an archive reads it with this, so that nothing is hidden from one
-//! that another finds.
+//! that another finds. [`archive`] walks the files inside.
 
 #![forbid(unsafe_code)]
+
+pub mod archive;
 
 use std::io::{self, BufReader, Read};
 

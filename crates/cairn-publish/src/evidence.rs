@@ -1,11 +1,11 @@
 //! What a client without a clone needs: the tree's roots, signatures and snapshots, and a policy for podman.
 
 use crate::directory::{Directory, Error};
+use crate::export;
 use cairn_core::digest::Digest;
 use cairn_core::failure::Failure;
 use cairn_core::report::Report;
 use cairn_fetch::image::evidence::decompress;
-use cairn_sign::export;
 use cairn_trust::bundle::Bundle;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;

@@ -21,7 +21,7 @@
 //!
 //! Blobs are synced first, then what names them, each file whole or not at all: whoever reads
 //! while a new version is written sees the old state or the new one. [`push`] copies images to
-//! another registry instead. Both take only an [`outgoing::Outgoing`].
+//! another registry instead. Both take only an [`outgoing::Outgoing`]. [`export`] writes the policy for other clients.
 
 #![forbid(unsafe_code)]
 
@@ -31,6 +31,7 @@ pub mod catalogue;
 pub mod contents;
 mod directory;
 pub mod evidence;
+pub mod export;
 mod inventory;
 mod metadata;
 pub mod outgoing;

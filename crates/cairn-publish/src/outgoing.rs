@@ -5,7 +5,8 @@ use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::layout;
 use cairn_core::tree::Name;
-use cairn_trust::gate::{Accept, Gate, Permit};
+use cairn_trust::gate::{Accept, Gate, NO_SIGNERS, Permit};
+use cairn_workspace::{BuildOptions, Workspace};
 
 /// An image in the store, and the permit for exactly that image.
 pub struct Outgoing<'a> {
@@ -35,7 +36,7 @@ pub struct Selection<'a> {
     pub missing: Vec<Name>,
 }
 
-pub fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name]) -> Result<Selection<'a>> {
+fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name]) -> Result<Selection<'a>> {
     let built = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
     let mut selection = Selection::default();
     for name in targets {
@@ -67,6 +68,22 @@ fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
 }
 
 impl Selection<'_> {
+    /// Which of the packages may leave this machine. Says what is held back, and why.
+    pub fn of<'a>(workspace: &Workspace, gate: &'a Gate, operands: &[String]) -> Result<Selection<'a>> {
+        let engine = workspace.engine(&BuildOptions::OFFLINE)?;
+        let selection = select(&engine, gate, &workspace.lookup()?.targets(operands)?)?;
+        if gate.judge().is_err() {
+            workspace.ui().warn(NO_SIGNERS);
+        }
+        for (_, why) in &selection.held_back {
+            workspace.ui().warn(&format!("held back: {}", why.line()));
+        }
+        if !selection.missing.is_empty() {
+            workspace.ui().note(&format!("not built here: {}", selection.missing.len()));
+        }
+        Ok(selection)
+    }
+
     /// Fails unless every package is going out.
     pub fn require_all(&self) -> Result<()> {
         if let Some((_, why)) = self.held_back.first() {

@@ -35,7 +35,7 @@ pub struct Proposal {
     /// The highest version in the tree, whoever signed it.
     pub newest: Option<Root>,
     known: Option<KnownRoot>,
-    pub(crate) now: i64,
+    pub now: i64,
 }
 
 impl Proposal {
@@ -244,7 +244,7 @@ impl Proposal {
     }
 
     /// Whether any key of the person has signed the document.
-    pub(crate) fn has_signed(&self, root: &Root, person: &str) -> bool {
+    pub fn has_signed(&self, root: &Root, person: &str) -> bool {
         self.signers(root).keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == person)
     }
 

@@ -125,7 +125,7 @@ impl Workspace {
     }
 
     /// The file that says how long packages take. It need not exist.
-    pub(crate) fn times(&self) -> std::path::PathBuf {
+    pub fn times(&self) -> std::path::PathBuf {
         self.root().map(|root| root.join("times.tsv")).unwrap_or_default()
     }
 

@@ -99,7 +99,7 @@ struct ProjectParts {
     secrets: Lazy<Secrets>,
     fetcher: Lazy<Arc<Fetcher>>,
     #[cfg(feature = "whole")]
-    settings: Lazy<cairn_app::settings::Settings>,
+    settings: Lazy<cairn_client::settings::Settings>,
 }
 
 type Lazy<T> = OnceCell<Result<T>>;
@@ -148,6 +148,11 @@ impl Workspace {
 
     pub fn platform(&self) -> Platform {
         self.options.platform
+    }
+
+    /// Where remarks for the user go.
+    pub fn ui(&self) -> &dyn Ui {
+        &*self.ui
     }
 
     /// `None` for a package tree.

@@ -2,14 +2,14 @@
 
 use crate::trust::SiteOptions;
 use crate::{Application, Workspace, once};
-use cairn_app::catalogue::{Catalogue, CatalogueSearch};
 use cairn_app::output::write_directory;
-use cairn_app::publishers::{Download, Publishers};
-use cairn_app::settings::Settings;
-use cairn_app::{context, images, load, locks, verdicts};
+use cairn_app::{context, images, load};
 use cairn_build::contents::Contents;
 use cairn_build::pinned;
 use cairn_build::seeds::{self, Ancestry};
+use cairn_client::publishers::Download;
+use cairn_client::settings::Settings;
+use cairn_client::verdicts;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
@@ -83,7 +83,13 @@ impl Workspace {
         for package in packages() {
             for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
                 if package.is_lock(name) {
-                    locks::fetch(&self.packager()?, package, name, offline)?;
+                    let context = cairn_locks::Context {
+                        store: self.store()?,
+                        fetcher: self.fetcher()?,
+                        platform: self.platform(),
+                        report: self.ui(),
+                    };
+                    cairn_locks::fetch(&context, package, name, offline)?;
                 } else if let Some(permit) = permits.get(&(name, digest)) {
                     images::fetch_permitted(&from, permit)?;
                 } else {
@@ -104,25 +110,6 @@ impl Workspace {
     /// Takes the image of `--build-context NAME=oci-layout://LOCATION` into the store.
     pub(crate) fn import_context(&self, location: &str) -> Result<Digest> {
         images::import_layout(&self.publishers(&SiteOptions::default(), Download::Never)?, location)
-    }
-
-    /// The publishers for a Dockerfile with these settings, beginning with the one for new pins.
-    pub fn catalogues(
-        &self,
-        from: &Publishers<'_>,
-        site: &SiteOptions,
-        settings: &Settings,
-        is_used: &dyn Fn(&str) -> bool,
-    ) -> Result<Vec<Catalogue>> {
-        let at_hand = &|| Some(Catalogue::of_tree(self.gate().ok()?, self.root().ok()?));
-        CatalogueSearch {
-            from,
-            settings,
-            root: site.fingerprint()?,
-            is_explicit: !site.from.is_empty(),
-            at_hand,
-        }
-        .all(is_used)
     }
 
     /// Writes the dependencies of each lock file below `dir`. Returns each one's name and directory.

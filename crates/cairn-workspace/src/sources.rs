@@ -57,18 +57,6 @@ impl Workspace {
         let fetcher = if offline { None } else { Some(self.fetcher()?.clone()) };
         Ok(StoreSources { store: self.store()?.clone(), fetcher })
     }
-
-    /// The parts that `new`, `update` and lock files work with.
-    #[cfg(feature = "whole")]
-    pub fn packager(&self) -> Result<cairn_packaging::Packager<'_>> {
-        Ok(cairn_packaging::Packager {
-            root: self.root()?,
-            store: self.store()?,
-            tree: self.tree()?,
-            fetcher: self.fetcher()?,
-            report: &*self.ui,
-        })
-    }
 }
 
 /// A source, and the package that names it first.

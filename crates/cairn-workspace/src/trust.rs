@@ -1,29 +1,24 @@
 //! What a verdict needs from this machine: the project's signatures, a client for publishers, a memory and a clock.
 
 mod from_layout;
-mod impact;
 mod receive;
 mod review;
 mod site;
-mod status;
 mod verifier;
 
-pub use impact::Impact;
 pub use review::inputs_line;
 pub use site::SiteOptions;
-pub use status::{Overview, StatusOptions};
 pub use verifier::{Judged, Verifier};
 
-use crate::{BuildOptions, Workspace};
-use cairn_app::publishers::{Download, Publishers};
-use cairn_app::verdicts;
+use crate::Workspace;
+use cairn_client::publishers::{Download, Publishers};
+use cairn_client::verdicts;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Tree};
-use cairn_publish::outgoing::{self, Selection};
 use cairn_sign::policy::Proposal;
 use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::{Gate, NO_SIGNERS, Side};
+use cairn_trust::gate::{Gate, Side};
 use cairn_trust::trust_state::StateFile;
 use cairn_trust::{destination, expiry};
 use std::fs::DirBuilder;
@@ -45,7 +40,7 @@ impl Workspace {
     }
 
     /// `download` is for the signatures of pinned images.
-    fn gate_with(&self, download: Download) -> Result<Gate> {
+    pub fn gate_with(&self, download: Download) -> Result<Gate> {
         let own = (&**self.tree()?, self.digests()?);
         // A snapshot and a published directory cover both platforms. One that records nothing has no packages.
         let other = self.on(self.platform().other());
@@ -145,22 +140,6 @@ impl Workspace {
         }
         let tree = self.tree().ok()?;
         if tree.packages.contains_key(name) { Some(tree) } else { None }
-    }
-
-    /// Which of the packages may leave this machine. Says what is held back, and why.
-    pub fn outgoing<'a>(&self, gate: &'a Gate, operands: &[String]) -> Result<Selection<'a>> {
-        let engine = self.engine(&BuildOptions::OFFLINE)?;
-        let selection = outgoing::select(&engine, gate, &self.lookup()?.targets(operands)?)?;
-        if gate.judge().is_err() {
-            self.ui.warn(NO_SIGNERS);
-        }
-        for (_, why) in &selection.held_back {
-            self.ui.warn(&format!("held back: {}", why.line()));
-        }
-        if !selection.missing.is_empty() {
-            self.ui.note(&format!("not built here: {}", selection.missing.len()));
-        }
-        Ok(selection)
     }
 
     /// Warns of all that is due for renewal and has not expired yet.

@@ -1,13 +1,13 @@
 //! `oci-layout://DIRECTORY[:TAG][@DIGEST]`: an image in a local OCI layout, as Docker's `--build-context` names it.
 
 use cairn_build::pinned;
+use cairn_client::publishers::Publishers;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::index::{Descriptor, Index, REFERENCE};
 use cairn_core::reference::split_tag;
 
 use super::{Attempt, from_place};
-use crate::publishers::Publishers;
 
 /// Brings the image into the store. `location` is what follows the scheme.
 pub fn import_layout(from: &Publishers<'_>, location: &str) -> Result<Digest> {

@@ -4,7 +4,6 @@
 //! source's hash.
 
 use super::Finding;
-use crate::archive::Limits;
 use crate::deletions;
 use crate::fixes::Fixes;
 use crate::new::locked;
@@ -18,6 +17,7 @@ use cairn_core::parallel;
 use cairn_core::plan::SourceUrl;
 use cairn_core::store::Store;
 use cairn_core::tree::{OPAQUE, Package, RECIPE};
+use cairn_packed::archive::Limits;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 

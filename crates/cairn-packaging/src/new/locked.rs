@@ -13,7 +13,6 @@
 //! ```
 
 use crate::Packager;
-use crate::lock::{self, Hash, Lock, Locked, Options};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::parallel;
@@ -21,6 +20,7 @@ use cairn_core::plan::{Registry, SourceUrl};
 use cairn_core::text::{redact, visible_line};
 use cairn_core::tree::{Name, Package};
 use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_locks::lock::{self, Hash, Lock, Locked, Options};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;

@@ -4,13 +4,13 @@ use super::origins::{Kind, Origin, Origins};
 use super::signature::{Keyring, key_path};
 use super::{Files, Subject, read, registries};
 use crate::Packager;
-use crate::archive::{self, Limits};
 use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
 use cairn_fetch::fetch::debian::spelled;
 use cairn_fetch::index::{File, IndexEntry, Query, SourceIndex};
+use cairn_packed::archive::{self, Limits};
 use std::fs;
 use std::io::Read;
 

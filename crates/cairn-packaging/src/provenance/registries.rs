@@ -2,13 +2,13 @@
 
 use super::Subject;
 use crate::Packager;
-use crate::lock::{self, Hash};
 use base64::prelude::*;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::{Entry, Registry, SourceUrl};
 use cairn_fetch::fetch::resolve_crates;
 use cairn_fetch::program;
+use cairn_locks::lock::{self, Hash};
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 

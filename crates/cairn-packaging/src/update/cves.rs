@@ -4,13 +4,13 @@ use super::plan::Plan;
 use super::upstream::Upstream;
 use super::{Proposal, Release};
 use crate::Packager;
-use crate::archive::{self, Limits};
 use crate::fixes::Fixes;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::text::cve_numbers;
 use cairn_fetch::fetch::debian::spelled;
 use cairn_fetch::index::{self, compare};
+use cairn_packed::archive::{self, Limits};
 use std::collections::BTreeSet;
 use std::io::Read;
 

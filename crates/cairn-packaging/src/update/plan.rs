@@ -9,8 +9,6 @@ use super::patches::Patches;
 use super::upstream::{self, Download, Upstream, split_name};
 use super::{Proposal, Release};
 use crate::Packager;
-use crate::archive::{self, Limits};
-use crate::guess::is_version;
 use crate::mirror_table::{self, Table};
 use crate::new::locked;
 use crate::version::{is_pinned, translate};
@@ -23,6 +21,8 @@ use cairn_core::{containerfile, plan};
 use cairn_fetch::fetch::debian::{VARIABLE, spelled};
 use cairn_fetch::fetch::mirrors::REPACKED;
 use cairn_fetch::{index, snapshot};
+use cairn_locks::lock::is_version;
+use cairn_packed::archive::{self, Limits};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]

@@ -4,13 +4,13 @@ use super::support::Support;
 use super::upstream::Upstream;
 use super::{Newer, Release};
 use crate::Packager;
-use crate::lock::{self, Hash};
 use crate::version::{branch, is_prerelease};
 use cairn_core::branches::is_on_branch;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::Registry;
 use cairn_fetch::fetch::resolve_crates;
 use cairn_fetch::index::compare;
+use cairn_locks::lock::{self, Hash};
 
 pub(super) fn newer(
     packager: &Packager<'_>,

@@ -1,10 +1,10 @@
-//! Joins `cairn-sign`, which chooses what a signer must see, to `cairn-packaging`, which shows it.
+//! Joins `cairn-sign`, which chooses what a signer must see, to `cairn-review`, which shows it.
 
 use crate::Workspace;
 use cairn_build::Sources;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
-use cairn_packaging::review::{Review, files};
+use cairn_review::{Review, files};
 use cairn_sign::reviews::{Change, Release};
 use cairn_trust::inputs;
 

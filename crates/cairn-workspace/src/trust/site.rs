@@ -15,7 +15,7 @@ pub struct SiteOptions {
 
 impl SiteOptions {
     /// `--from`, else the `addresses` in an image's name, else `$CAIRN_IMAGES`.
-    pub(crate) fn places(&self, addresses: &[String]) -> Vec<String> {
+    pub fn places(&self, addresses: &[String]) -> Vec<String> {
         match (&self.from[..], addresses) {
             ([], []) => split(&std::env::var("CAIRN_IMAGES").unwrap_or_default()),
             ([], _) => addresses.iter().map(|address| url(address)).collect(),
@@ -23,7 +23,7 @@ impl SiteOptions {
         }
     }
 
-    pub(crate) fn fingerprint(&self) -> Result<Option<Digest>> {
+    pub fn fingerprint(&self) -> Result<Option<Digest>> {
         let invalid = || {
             Failure::usage("--root needs sha256: and 64 hex digits")
                 .hint("the team gets it from cairn policy show")

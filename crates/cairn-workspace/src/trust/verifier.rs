@@ -6,16 +6,15 @@ pub use references::Judged;
 
 use super::SiteOptions;
 use crate::{Workspace, names};
-use cairn_app::publishers::{Download, Publishers};
-use cairn_app::verdicts;
+use cairn_client::publishers::{Download, Publishers};
+use cairn_client::verdicts;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::layout;
 use cairn_core::reference::{Reference, url};
 use cairn_core::tree::application::is_tree;
 use cairn_core::tree::{Name, Tree};
 use cairn_core::url::is_url;
-use cairn_core::{layout, text};
 use cairn_fetch::image::registry;
-use cairn_publish::repository::Repository;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
 use cairn_trust::directory::{Evidence, Trust};
 use cairn_trust::gate::{Accept, Gate, Permit};
@@ -194,16 +193,8 @@ impl Verifier<'_> {
         self.places.iter().cloned().chain(registries).collect()
     }
 
-    /// A publisher's addresses, where they are not the beginning of the name that it signs.
-    pub fn mirrors(&self) -> Vec<String> {
-        let signed =
-            self.gate.judge().map(|judge| format!("{}/", judge.trust.policy.repository)).unwrap_or_default();
-        let hosts =
-            self.publisher_places().iter().filter_map(|place| Repository::parse(&text::redact(place)).ok());
-        hosts.map(|host| host.place).filter(|place| !signed.starts_with(&format!("{place}/"))).collect()
-    }
-
-    fn publisher_places(&self) -> &[String] {
+    /// Where the publisher was asked. A tree has no such places.
+    pub fn publisher_places(&self) -> &[String] {
         if self.tree.is_some() { &[] } else { &self.places }
     }
 }

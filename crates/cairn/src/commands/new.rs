@@ -4,6 +4,7 @@ use crate::args::New;
 use crate::output::Output;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{RECIPE, TEST};
+use cairn_packaging::Packager;
 use cairn_packaging::new::{self, Request, locked, write};
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
@@ -16,7 +17,7 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
     if dir.exists() {
         return Err(Failure::usage(format!("{} already exists", dir.display())));
     }
-    let context = workspace.packager()?;
+    let context = Packager::of(workspace)?;
     let files = [RECIPE, TEST].map(|file| format!("packages/{name}/{file}"));
     let show_files =
         || output.result(&files.join("\n"), json!({"event": "created", "package": name, "files": files}));

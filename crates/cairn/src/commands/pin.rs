@@ -2,14 +2,14 @@
 
 use crate::args::{Compose, Pin};
 use crate::output::{Output, count, print_json, visible};
-use cairn_app::pin::{Document, Outcome, Pinner, Remarks};
-use cairn_app::publishers::Download;
-use cairn_app::settings::Settings;
-use cairn_app::{compose, load};
+use cairn_app::load;
+use cairn_client::publishers::Download;
+use cairn_client::settings::Settings;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::json::Value;
 use cairn_core::tree::application::SETTINGS;
+use cairn_pin::{Document, Outcome, Pinner, Remarks, catalogue, compose};
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
 use serde_json::json;
@@ -23,7 +23,8 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&file)?);
     let document = Document::read(file.strip_prefix(".").unwrap_or(&file), &settings)?;
     let from = workspace.publishers(&site, Download::Required)?;
-    let catalogues = workspace.catalogues(&from, &site, &settings, &|address| document.mentions(address))?;
+    let catalogues =
+        catalogue::search(workspace, &from, &site, &settings, &|address| document.mentions(address))?;
     let pinner =
         Pinner { from: &from, catalogues: &catalogues, unvouched: args.unvouched, check: args.check };
     let outcome = pinner.plan(&document, &settings);
@@ -81,7 +82,7 @@ pub fn compose(workspace: &Workspace, args: &Compose, output: Output) -> Result<
     }
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&args.output)?);
     let from = workspace.publishers(&site, Download::Required)?;
-    let catalogue = workspace.catalogues(&from, &site, &settings, &|_| false)?.swap_remove(0);
+    let catalogue = catalogue::search(workspace, &from, &site, &settings, &|_| false)?.swap_remove(0);
     let find = |text: &String| {
         let missing =
             || Failure::usage(format!("{} has no package {text}", catalogue.address)).suggest("list");

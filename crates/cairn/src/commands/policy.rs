@@ -8,8 +8,8 @@ use crate::output::prompt;
 use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_core::text::visible_line;
-use cairn_packaging::review::history::earlier;
-use cairn_sign::export;
+use cairn_publish::export;
+use cairn_review::history::earlier;
 use cairn_trust::authority::Purpose;
 use cairn_trust::{expiry, freshness};
 use cairn_workspace::Workspace;
@@ -49,7 +49,8 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
         PolicyCommand::Export { dir, mirrors, digests_only, site } => {
             let verifier = workspace.verifier(&site.options(), &[], Purpose::Check, false)?;
             let request = export::Request {
-                mirrors: &[mirrors.clone(), verifier.mirrors()].concat(),
+                mirrors: &[mirrors.clone(), export::mirrors(&verifier.gate, verifier.publisher_places())]
+                    .concat(),
                 digests_only: *digests_only,
                 manifests: &|name, image| verifier.manifest(name, image),
             };

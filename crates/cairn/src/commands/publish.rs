@@ -7,6 +7,7 @@ use cairn_build::seeds;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
 use cairn_publish::evidence;
+use cairn_publish::outgoing::Selection;
 use cairn_publish::publish::Summary;
 use cairn_publish::publish::{self, Request};
 use cairn_publish::receipt::Receipt;
@@ -24,7 +25,7 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
     if let Some(why) = destination::reason_to_wait(&published, &gate) {
         confirm_lockout(&why, output)?;
     }
-    let selection = workspace.outgoing(&gate, &args.packages.names)?;
+    let selection = Selection::of(workspace, &gate, &args.packages.names)?;
     // An existing directory is brought up to date even if nothing new goes into it.
     if selection.outgoing.is_empty() && !args.dir.join("blobs").exists() {
         selection.require_all()?;

@@ -24,7 +24,7 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
             confirm_lockout(&why, output)?;
         }
     }
-    let selection = workspace.outgoing(&gate, &args.packages.names)?;
+    let selection = Selection::of(workspace, &gate, &args.packages.names)?;
     // Without names, whatever passes the gate is pushed, provided that something does.
     let needs_all = !args.packages.names.is_empty() || selection.outgoing.is_empty();
     let conclude = |is_complete: bool| {

@@ -7,10 +7,10 @@ use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_core::platform::Platform;
 use cairn_core::text::visible_line;
-use cairn_sign::agenda::{Agenda, Duty};
+use cairn_status::agenda::{Agenda, Duty};
+use cairn_status::{Overview, StatusOptions};
 use cairn_trust::expiry::{Deadline, Expiring};
 use cairn_workspace::Workspace;
-use cairn_workspace::trust::{Overview, StatusOptions};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ pub fn run(workspace: &Workspace, args: &args::Status, output: Output) -> Result
         sites: &args.from,
         offline: args.offline,
     };
-    let overview = workspace.status(&options)?;
+    let overview = cairn_status::overview(workspace, &options)?;
     output.result(&visible(lines(&overview, workspace.platform().other()).join("\n")), json(&overview));
     Ok(())
 }

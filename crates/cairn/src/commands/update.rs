@@ -23,7 +23,7 @@ use serde_json::json;
 use std::collections::BTreeSet;
 
 pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
-    let packager = workspace.packager()?;
+    let packager = Packager::of(workspace)?;
     let tree = packager.tree;
     let named = !args.packages.names.is_empty();
     let names: Vec<Name> = if named {
@@ -51,7 +51,7 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
 }
 
 fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) -> Result<()> {
-    let packager = workspace.packager()?;
+    let packager = Packager::of(workspace)?;
     let packages = Vec::from_iter(names.iter().filter_map(|name| packager.tree.packages.get(name)));
     let branches = &Branches::load(packager.root)?;
     let options =
@@ -141,7 +141,7 @@ fn complete_records(
         rebuild: args.rebuild,
     };
     let engine = workspace.engine(&BuildOptions::ONLINE)?;
-    record::complete(&workspace.packager()?, &engine, packages, options, &|package, message| {
+    record::complete(&Packager::of(workspace)?, &engine, packages, options, &|package, message| {
         let event = json!({"event": "record", "package": package, "message": message});
         output.result(&format!("{package}: {}", visible_line(message)), event);
     })

@@ -11,6 +11,7 @@ use cairn_core::reference::Reference;
 use cairn_core::store::Store;
 use cairn_core::text::visible_line;
 use cairn_core::tree::Name;
+use cairn_status::Impact;
 use cairn_trust::authority::Purpose;
 use cairn_trust::index::Images;
 use cairn_trust::quorum::Tally;
@@ -70,7 +71,7 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
         }
         let is_whole_tree = verifier.tree.is_some() && images.is_empty();
         if is_whole_tree && !refused.is_empty() && !output.json {
-            let impact = workspace.impact(&verifier.gate, Vec::new())?;
+            let impact = Impact::of(workspace, &verifier.gate, Vec::new())?;
             impact.iter().flat_map(impact_lines).for_each(|line| output.note(&line));
         }
         workspace.warn_of_expiry(&verifier.gate);

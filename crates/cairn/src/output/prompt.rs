@@ -2,8 +2,8 @@
 
 use super::{Output, count};
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_packaging::review::Review;
-use cairn_packaging::review::history::earlier;
+use cairn_review::Review;
+use cairn_review::history::earlier;
 use cairn_sign::policy::Proposal;
 use cairn_sign::reviews::{Change, Comparison, Shown};
 use cairn_trust::statement::Root;

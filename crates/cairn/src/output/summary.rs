@@ -1,9 +1,9 @@
 //! A whole tree in a few lines, for `status` and `verify`.
 
 use super::{count, duration};
-use cairn_sign::impact::Use;
+use cairn_status::Impact;
+use cairn_status::impact::Use;
 use cairn_trust::verdict::Status;
-use cairn_workspace::trust::Impact;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

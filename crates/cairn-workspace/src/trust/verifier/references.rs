@@ -1,7 +1,7 @@
 //! What a reference stands for: an image, an index of images, or whatever a tag serves.
 
 use super::Verifier;
-use cairn_app::indexes::{self, Documents};
+use cairn_client::indexes::{self, Documents};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::reference::Reference;

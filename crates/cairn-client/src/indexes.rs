@@ -1,0 +1,90 @@
+//! Getting manifests and indexes from places that are not trusted. [`cairn_trust::index`] says what they mean.
+
+use cairn_core::digest::Digest;
+use cairn_core::image::MAX_DOCUMENT;
+use cairn_core::layout::LOCAL;
+use cairn_core::reference::{Reference, url};
+use cairn_core::store::Store;
+use cairn_core::tree::Name;
+use cairn_fetch::image::document;
+use cairn_fetch::image::registry::{PREFIX, RegistryClient};
+use cairn_trust::index::{self, Images};
+use cairn_trust::pins;
+
+use crate::publishers::{Download, Publishers};
+
+/// The store, and then the places that may have a package's images.
+pub struct Documents<'a> {
+    pub store: &'a Store,
+    pub places: Vec<String>,
+}
+
+impl<'a> Documents<'a> {
+    /// Those of the image with this full name.
+    pub fn of(from: &Publishers<'a>, name: &str) -> Documents<'a> {
+        let places = if from.download == Download::Never { Vec::new() } else { places(from, name) };
+        Documents { store: from.store, places }
+    }
+
+    /// The manifest or index with this digest.
+    pub fn get(&self, digest: Digest) -> Option<Vec<u8>> {
+        let stored = self.store.read_blob_small(&digest, MAX_DOCUMENT as u64).ok();
+        stored.or_else(|| self.places.iter().find_map(|place| download(self.store, place, digest).ok()))
+    }
+
+    /// The images in the index with this digest. The index stays in the store, for use offline.
+    pub fn images_in(&self, digest: Digest) -> Option<Images> {
+        let bytes = self.get(digest)?;
+        let images = index::read(&bytes)?;
+        self.store.put_blob(&bytes).ok()?;
+        Some(images)
+    }
+
+    /// The digest of the index of these images. A single image has no index.
+    pub fn index_of(&self, name: &Name, images: &Images) -> Option<Digest> {
+        if images.len() < 2 {
+            return None;
+        }
+        Some(Digest::of(&index::compute(name, images, &|_, image| self.get(image))?))
+    }
+}
+
+/// Where the image with this full name may be, in the order in which they are asked.
+pub fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
+    if cairn_core::platform::cross_package(name).is_some() {
+        return from.mirrors.clone();
+    }
+    let repository = pins::repository(name);
+    let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());
+    places.retain(|place| !place.starts_with("https://docker.io"));
+    places.extend(registry(name));
+    places
+}
+
+/// The manifest or index with this digest, from one place.
+pub fn download(store: &Store, place: &str, digest: Digest) -> Result<Vec<u8>, Box<dyn std::error::Error>> {
+    let bytes = match RegistryClient::at(place) {
+        Some(registry) => registry.manifest(&digest.to_string())?,
+        None => document(store, place, &format!("blobs/sha256/{}", digest.hex()))?,
+    };
+    if Digest::of(&bytes) == digest { Ok(bytes) } else { Err(format!("what it sent is not {digest}").into()) }
+}
+
+/// The registry that an image's name points to.
+pub fn registry(name: &str) -> Option<String> {
+    let repository = pins::repository(name);
+    // `localhost` without a port is the name of images that are in no registry.
+    if repository.starts_with(LOCAL) { None } else { Some(format!("{PREFIX}{}", url(&repository))) }
+}
+
+/// What a container engine gets for a tag at the image's own host.
+pub fn served(store: &Store, image: &Reference, tag: &str) -> Result<Vec<u8>, String> {
+    let host = image.host().ok_or("its name has no host")?;
+    let (site, path) = (url(host), &image.repository[host.len()..]);
+    // A published directory needs no skopeo. Another registry's answer depends on the client's login and media types.
+    let is_directory = document(store, &site, "oci-layout").is_ok_and(|bytes| bytes.starts_with(b"{"));
+    match RegistryClient::at(&format!("{PREFIX}{site}{path}")) {
+        Some(registry) if !is_directory => registry.manifest(tag),
+        _ => document(store, &site, &format!("v2{path}/manifests/{tag}")),
+    }
+}

@@ -1,0 +1,111 @@
+//! What the pallets contain. It is stated here so that a file can be translated without downloading them.
+
+use cairn_core::tree::Name;
+
+use super::is_in;
+
+/// Pallets that run as user 1000 in /home/user.
+const UNPRIVILEGED: &str =
+    "arm-none-eabi base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
+
+/// Packages in every `-dev` pallet.
+const BUILD_TOOLS: &str = "autoconf automake bash binutils brotli bsd-headers bzip2 coreutils curl diffutils file \
+    findutils gawk gcc git grep gzip libidn2 libpsl libtool libunistring linux-headers m4 make musl nghttp2 openssl \
+    patch perl pkgconf sed tar xz zlib zstd";
+
+/// Pallets, and further packages that each of them has in full.
+const CONTENTS: [(&str, &str); 14] = [
+    ("clang-dev rust-dev", "clang cmake compiler-rt libcxx libunwind llvm ninja python"),
+    ("rust-dev", "clippy mold protobuf rust rustfmt"),
+    ("elixir-dev", "rebar3"),
+    ("go go-dev", "go"),
+    ("node node-dev", "node"),
+    ("node-dev python python-dev", "python"),
+    ("php-dev python-dev ruby-dev", "libffi"),
+    ("perl", "perl"),
+    ("java-dev", "ant dejavu-fonts fontconfig maven procps"),
+    ("ruby ruby-dev", "ruby"),
+    ("ruby-dev", "libyaml"),
+    ("java java-21 jre node python ruby", "musl"),
+    ("go mariadb postgresql postgresql-17 postgresql-18", "bash"),
+    ("caddy httpd mariadb nginx postgresql postgresql-17 postgresql-18 redis valkey", "service"),
+];
+
+/// The language or server of a pallet: `java` for `pallet/java-21`.
+pub fn software(pallet: &Name) -> &str {
+    match pallet.base().rsplit_once('-') {
+        Some((software, variant)) if variant == "dev" || variant.parse::<u32>().is_ok() => software,
+        _ => pallet.base(),
+    }
+}
+
+pub fn is_for_building(pallet: &Name) -> bool {
+    pallet.base().ends_with("-dev") || pallet.as_str() == "pallet/r"
+}
+
+pub fn is_unprivileged(pallet: &Name) -> bool {
+    !is_for_building(pallet) && is_in(UNPRIVILEGED, software(pallet))
+}
+
+/// The account of a server whose official image starts as root but does not serve as root.
+pub fn database_user(pallet: &Name) -> Option<&str> {
+    match software(pallet) {
+        "mariadb" | "redis" | "valkey" => Some("999:999"),
+        "postgresql" => Some("70:70"),
+        _ => None,
+    }
+}
+
+pub fn includes(pallet: &Name, package: &Name) -> bool {
+    let name = package.base();
+    let is_listed =
+        || CONTENTS.iter().any(|(pallets, names)| is_in(pallets, pallet.base()) && is_in(names, name));
+    match name {
+        _ if pallet.group() != "pallet" => pallet == package,
+        "ca-certificates" | "filesystem" | "tzdata" => true,
+        "busybox" => pallet.base() != "static",
+        _ => is_for_building(pallet) && is_in(BUILD_TOOLS, name) || is_listed(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::{packages_in, tree};
+
+    fn definition(package: &str) -> String {
+        std::fs::read_to_string(tree().join(package).join("Containerfile")).expect("a definition")
+    }
+
+    fn copied_into(pallet: &str) -> Vec<String> {
+        let text = definition(pallet);
+        let copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(" . "));
+        let inside =
+            |name: &str| if name.starts_with("pallet/") { copied_into(name) } else { vec![name.to_owned()] };
+        copies.flat_map(|(name, _)| inside(name)).collect()
+    }
+
+    #[test]
+    fn pin_assumes_nothing_about_a_pallet_that_its_definition_does_not_say() {
+        let name = |text: &str| text.parse::<Name>().expect("a name");
+        let packages = [packages_in("core"), packages_in("user")].concat();
+        for pallet in packages_in("pallet").iter().map(|pallet| name(pallet)) {
+            let (text, copied) = (definition(pallet.as_str()), copied_into(pallet.as_str()));
+            assert_eq!(
+                is_unprivileged(&pallet),
+                text.contains("USER 1000:1000\nWORKDIR /home/user"),
+                "{pallet}"
+            );
+            let has_openssl = copied.iter().any(|package| package == "core/openssl")
+                || text.contains("--from=core/openssl /usr/bin/openssl ");
+            assert!(has_openssl || pallet.base() == "static", "{pallet} lacks openssl, which wget runs");
+            if let Some((uid, gid)) = database_user(&pallet).and_then(|user| user.split_once(':')) {
+                assert!(text.contains(&format!("install -d -o {uid} -g {gid} ")), "{pallet}");
+            }
+            for package in packages.iter().filter(|package| includes(&pallet, &name(package))) {
+                // pallet/static has the certificates without their script.
+                assert!(copied.contains(package) || pallet.base() == "static", "{pallet} lacks {package}");
+            }
+        }
+    }
+}

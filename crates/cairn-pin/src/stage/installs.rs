@@ -1,0 +1,179 @@
+//! Install commands become pinned COPY lines, and the package manager's other commands disappear.
+
+use cairn_core::containerfile::wildcard::glob;
+use cairn_core::tree::{Name, PACKAGE_NAMES};
+
+use super::Stage;
+use crate::is_in;
+use crate::line::Line;
+use crate::package_manager::{self, Request};
+use crate::package_names::Match;
+use crate::shell::{Command, Token};
+
+/// Packages whose replacement lacks something in particular.
+const DIFFERENCES: [(&str, &str); 4] = [
+    ("dumb-init", "it answers to the old name, but lacks --rewrite and --single-child"),
+    ("libpq-dev postgresql-dev", "that includes the server; core/libpq is enough unless you need pg_config"),
+    ("gcompat libc6 libc6-compat", "programs that were linked with glibc will not run"),
+    ("locales locales-all", "musl always uses UTF-8, and sorts text by bytes"),
+];
+
+/// Lines that make a replacement's programs available under their old names.
+const ADAPTERS: [(&str, &str); 2] = [
+    ("apache2 apache2-utils", "ENV PATH=$PATH:/usr/local/apache2/bin"),
+    // dumb-init signals the whole process group.
+    (
+        "dumb-init",
+        r#"RUN printf '#!/bin/sh\nexec tini -g "$@"\n' >/usr/bin/dumb-init && chmod +x /usr/bin/dumb-init"#,
+    ),
+];
+
+/// What to do about packages that have no replacement, where there is something better than the general advice.
+const REMEDIES: [(&str, &str); 4] = [
+    ("cron", "remove it, and run busybox's crond, which reads /etc/crontabs"),
+    ("sudo", "use USER in the Dockerfile, or install su-exec"),
+    ("openrc systemd", "remove it, and start the service's program directly"),
+    ("supervisor pipx py3-* python3-*", "install it with pip"),
+];
+
+const WRITE_NAMES: &str = "write the names out, and run cairn pin again";
+
+impl Stage<'_, '_> {
+    pub(super) fn translate_installs(&mut self, line: &Line) {
+        let mut unwanted = Vec::new();
+        for command in &line.commands {
+            unwanted.push(match Request::of(command) {
+                Some(Request::Install(words)) => self.install(line, command, &words),
+                Some(Request::Remove(words)) => {
+                    self.warn_of_removal(line, &words);
+                    true
+                }
+                Some(Request::Housekeeping) => true,
+                None => {
+                    self.is_on("pallet/rust-dev") && adds_installed_rust_component(command)
+                        || self.has("core/python") && adds_existing_python_link(command)
+                }
+            });
+        }
+        // A harmless `rm` in a file that has moved earlier stays, so that its image does not change.
+        if self.original().is_some()
+            || line.commands.iter().any(|one| is_in("apk apt apt-get rustup", one.program()))
+        {
+            line.remove_commands(&unwanted, &mut self.outcome.edits);
+        }
+    }
+
+    /// Returns whether the command can go. If not, it keeps only the packages that have no replacement.
+    fn install(&mut self, line: &Line, command: &Command, words: &[&Token]) -> bool {
+        if command.is_conditional {
+            let remedy = "move it into a RUN line of its own, or remove it, and run cairn pin again";
+            self.leave(command.range.start, &format!("a conditional {}", command.program()), remedy);
+            return false;
+        }
+        let mut replaced = Vec::new();
+        for word in words {
+            let offset = word.range.start.max(command.range.start);
+            if word.value.contains("$(") || word.value.contains('`') {
+                self.leave(offset, "a computed list of packages", WRITE_NAMES);
+                continue;
+            }
+            let mut is_replaced = true;
+            for name in package_manager::names(word) {
+                is_replaced &= self.replace_package(line, offset, name);
+            }
+            if !is_replaced {
+                continue;
+            }
+            replaced.push(&word.range);
+            if word.value.contains(['=', '<', '~']) {
+                self.warn(offset, format!("{} becomes the publisher's current version", word.value));
+            } else if word.raw.contains('$') {
+                self.warn(offset, format!("changing {} no longer changes what is installed", word.raw));
+            }
+        }
+        if replaced.len() == words.len() {
+            return true;
+        }
+        for pair in command.words.windows(2).filter(|pair| replaced.contains(&&pair[1].range)) {
+            self.outcome.edits.replace(pair[0].range.end..pair[1].range.end, "");
+        }
+        false
+    }
+
+    fn replace_package(&mut self, line: &Line, offset: usize, name: &str) -> bool {
+        let found = self.pinner.replacement(name);
+        let copies = found.as_ref().and_then(|found| self.copy_lines(offset, self.missing(&found.packages)));
+        let (Some(found), Some(copies)) = (found, copies) else {
+            self.leave(offset, &format!("the package {name}"), remedy(name));
+            return false;
+        };
+        self.insert_before(line, &copies);
+        if let Some(adapter) = lookup(&ADAPTERS, name)
+            && self.state.done.insert(adapter)
+        {
+            self.insert_before(line, &[adapter.to_owned()]);
+        }
+        let ours = found.packages.iter().map(|package| package.as_str()).collect::<Vec<_>>().join(", ");
+        let caveat = match found.quality {
+            Match::Equivalent => return true,
+            Match::Similar => {
+                lookup(&DIFFERENCES, name).unwrap_or("options, paths and versions may differ").to_owned()
+            }
+            Match::Unsigned => format!("check this, because the publisher's {PACKAGE_NAMES} is not signed"),
+        };
+        self.warn(offset, format!("{name} becomes {ours}: {caveat}"));
+        true
+    }
+
+    /// The file asks for these packages by name, so the pallet is checked before one of them is left out.
+    fn missing(&self, packages: &[Name]) -> Vec<Name> {
+        let is_absent_after_all = |package: &Name| {
+            !self.state.packages.contains(package)
+                && self.pinner.catalogues.first().is_some_and(|catalogue| catalogue.has(package))
+                && self.base().is_some_and(|base| base.lacks(self.pinner.from, package))
+        };
+        packages
+            .iter()
+            .filter(|package| !self.has(package.as_str()) || is_absent_after_all(package))
+            .cloned()
+            .collect()
+    }
+
+    fn warn_of_removal(&mut self, line: &Line, words: &[&Token]) {
+        let commands = self.document.lines_up_to(self.index).flat_map(|line| &line.commands);
+        let mut installed =
+            commands.filter(|one| one.runs("apk apt apt-get", "add install")).flat_map(Command::arguments);
+        let was_installed = installed.any(|name| words.iter().any(|word| name.ends_with(&word.value)));
+        if was_installed && self.document.is_shipped(self.index) {
+            let names = words.iter().map(|word| word.value.as_str()).collect::<Vec<_>>().join(" ");
+            let text =
+                format!("packages are no longer removed ({names}): to ship less, build in an earlier stage");
+            self.warn(line.range.start, text);
+        }
+    }
+}
+
+fn adds_installed_rust_component(command: &Command) -> bool {
+    let words = "target component add clippy rustfmt wasm32-unknown-unknown wasm32-wasip1";
+    command.runs("rustup", "add")
+        && command.arguments().all(|word| {
+            is_in(words, word) || is_in("x86_64-unknown-linux-musl aarch64-unknown-linux-musl", word)
+        })
+}
+
+fn adds_existing_python_link(command: &Command) -> bool {
+    command.runs("ln", "python3 pip3 /usr/bin/python3 /usr/bin/pip3")
+        && command.arguments().last().is_some_and(|link| is_in("/usr/bin/python /usr/bin/pip", link))
+}
+
+fn lookup(table: &[(&str, &'static str)], name: &str) -> Option<&'static str> {
+    table.iter().find(|(names, _)| names.split(' ').any(|pattern| glob(pattern, name))).map(|(_, text)| *text)
+}
+
+fn remedy(name: &str) -> &'static str {
+    if name.contains('$') {
+        return WRITE_NAMES;
+    }
+    lookup(&REMEDIES, name)
+        .unwrap_or("the publisher offers no equivalent; remove it, or build it from source")
+}

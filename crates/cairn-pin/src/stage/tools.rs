@@ -1,0 +1,254 @@
+//! Programs that the old image came with are added where a line needs them.
+
+use cairn_core::containerfile::Kind;
+use cairn_core::reference::split_tag;
+use cairn_core::tree::Name;
+
+use super::Stage;
+use crate::compilers::{installs_node_packages, installs_python_packages, uses_compiler};
+use crate::line::{Line, range, words};
+use crate::original::{Family, Original};
+use crate::{is_in, pallets, versions};
+
+const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
+
+const COMPOSER: &str = "/usr/bin/composer";
+
+/// Programs that images based on Debian may have, and their packages.
+const PROGRAMS: [(&str, &str); 11] = [
+    ("bash", "core/bash"),
+    ("curl", "core/curl"),
+    ("file", "user/file"),
+    ("git", "user/git"),
+    ("gpg", "user/gnupg"),
+    ("ldconfig", "core/musl"),
+    ("make", "core/make"),
+    ("perl", "core/perl"),
+    ("setpriv", "user/util-linux"),
+    ("ssh ssh-keygen ssh-keyscan scp", "user/openssh"),
+    ("xz", "core/xz"),
+];
+
+/// Programs, the options of theirs that busybox lacks, and the package with GNU's version.
+const GNU_OPTIONS: [(&str, &str, &str); 6] = [
+    (
+        "chgrp chmod chown cp ln rm sha256sum sha512sum",
+        "--check --force --preserve --recursive --reference --symbolic --verbose -sr",
+        "core/coreutils",
+    ),
+    (
+        "base64 cut date head sort tee",
+        "--append --decode --fields --iso-8601 --lines --rfc-3339 --unique",
+        "core/coreutils",
+    ),
+    ("find", "-execdir -printf -regextype -xtype", "core/findutils"),
+    ("grep", "-P -Po -oP --exclude --include --quiet", "core/grep"),
+    ("sed", "-z --follow-symlinks", "core/sed"),
+    ("tar", "--mtime --owner --sort --transform --wildcards", "core/tar"),
+];
+
+/// This release still has pkg_resources, and its `setup.py install` still installs dependencies.
+const INSTALL_SETUPTOOLS: &str = "RUN pip install --no-cache-dir setuptools==79.0.1 wheel==0.45.1";
+
+impl Stage<'_, '_> {
+    /// Adds the program that the old image is named after.
+    pub(super) fn add_bundled_tools(&mut self) {
+        let Some(original) = self.original() else { return };
+        if !self.is_first_on_image() {
+            return;
+        }
+        let offset = range(self.document.recipe.stages[self.index].span).start;
+        match original.name.as_str() {
+            // Maven's test runner needs an option that busybox's ps lacks.
+            "maven" => self.require(offset, "user/maven user/procps"),
+            "cc" => self.require(offset, "core/gcc-runtime"),
+            "uv" => self.setup.push(install_uv(&original.tag, &["uv", "uvx"], "/usr/local/bin/")),
+            "nginx-unprivileged" => {
+                self.setup.push("RUN sed -i 's/80;/8080;/' /etc/nginx/conf.d/default.conf".to_owned());
+            }
+            "cargo-chef" => {
+                let version = versions::leading(&original.tag).map(|version| format!("@{version}"));
+                self.setup
+                    .push(format!("RUN cargo install --locked cargo-chef{}", version.unwrap_or_default()));
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn add_tools_for(&mut self, line: &Line) {
+        self.replace_copy_of_uv(line);
+        self.replace_copy_of_composer(line);
+        let Some(original) = self.original() else { return };
+        let scripts = self.project.scripts(line);
+        let mut programs = line.programs();
+        // The interpreter of each script, and the first program in each of its lines.
+        for text in scripts.iter().flat_map(|script| script.lines()) {
+            let command = words(text).skip_while(|word| is_in("! -- exec if set until while", word));
+            programs.extend(command.take(if text.starts_with("#!") { 3 } else { 1 }));
+        }
+        let runs =
+            |names: &str| programs.iter().any(|path| is_in(names, path.rsplit('/').next().unwrap_or(path)));
+        self.add_build_tools(line, original);
+        if original.family == Family::Debian {
+            let named = PROGRAMS.iter().filter(|(names, _)| runs(names)).map(|(_, package)| *package);
+            let gnu = GNU_OPTIONS.iter().filter(|(names, options, _)| uses_option(line, names, options));
+            let mut packages: Vec<_> = named.chain(gnu.map(|(.., package)| *package)).collect();
+            if line.is_run() && line.text.contains("/bin/bash") {
+                packages.push("core/bash");
+            }
+            for package in packages {
+                // pallet/nginx has curl's program, though not the whole package.
+                if original.software != "nginx" || package != "core/curl" {
+                    self.require(line.range.start, package);
+                }
+            }
+        }
+        // PHP's images have curl on Alpine too.
+        if original.software == "php" && runs("curl") {
+            self.require(line.range.start, "core/curl");
+        }
+        if is_in("elixir erlang", &original.software) && runs("rebar3") {
+            self.require(line.range.start, "user/rebar3");
+        }
+        if original.has_build_tools() && runs("python3") {
+            self.require(line.range.start, "core/python");
+        }
+        if original.has_setuptools() && self.needs_setuptools(line) && self.state.done.insert("setuptools") {
+            self.setup.push(INSTALL_SETUPTOOLS.to_owned());
+        }
+        if runs("corepack") {
+            // Corepack has its own command called yarn, which replaces any other.
+            self.install_with_npm(line, "corepack", "--force corepack@0.34.0");
+        } else if runs("yarn") && !self.state.done.contains("corepack") {
+            self.install_with_npm(line, "yarn", "yarn@1.22.22");
+        }
+    }
+
+    fn needs_setuptools(&self, line: &Line) -> bool {
+        line.runs("python python3", "setup.py ./setup.py")
+            || line.runs("pip pip3", "--no-build-isolation")
+            || line.runs("pip pip3", "install") && self.project.imports_pkg_resources()
+    }
+
+    fn add_build_tools(&mut self, line: &Line, original: &Original) {
+        let offset = line.range.start;
+        if uses_compiler(line, original, self.project) {
+            self.require(offset, COMPILER);
+            if original.software == "node" {
+                self.require(offset, "core/python");
+            }
+        }
+        if !original.has_build_tools() || !(installs_python_packages(line) || installs_node_packages(line)) {
+            return;
+        }
+        if line.text.contains("git+") || self.project.has_git_dependency() {
+            self.require(offset, "user/git");
+        }
+        let needs =
+            |name| words(&line.text).any(|word| word == name) || self.project.has_python_package(name);
+        if installs_python_packages(line) && needs("psycopg2") {
+            self.require(offset, "user/postgresql");
+        }
+        if installs_python_packages(line) && (needs("mysqlclient") || needs("mariadb")) {
+            self.require(offset, "core/libmariadb core/pkgconf");
+        }
+        if !self.has("core/gcc") && self.state.done.insert("gcc") {
+            let remedy = format!("if a dependency must be compiled, use pallet/{}-dev", original.software);
+            self.warn(offset, format!("this stage no longer has a C compiler: {remedy}"));
+        }
+    }
+
+    /// Copies packages at the top of the stage, unless it has them.
+    pub(super) fn require(&mut self, offset: usize, packages: &str) {
+        let names: Vec<Name> =
+            packages.split(' ').filter(|name| !self.has(name)).filter_map(|name| name.parse().ok()).collect();
+        match self.copy_lines(offset, names) {
+            Some(lines) => self.setup.extend(lines),
+            None => {
+                self.leave(offset, "this line", &format!("it needs {packages}; ask the publisher for that"))
+            }
+        }
+    }
+
+    fn install_with_npm(&mut self, line: &Line, tool: &'static str, release: &str) {
+        let earlier =
+            self.document.lines_up_to(self.index).filter(|other| other.range.start <= line.range.start);
+        let installs =
+            earlier.flat_map(|line| &line.commands).filter(|command| command.runs("npm", "-g --global"));
+        let is_installed =
+            installs.flat_map(|npm| npm.arguments()).any(|name| name.split('@').next() == Some(tool));
+        if !self.has("core/node") || !self.state.done.insert(tool) || is_installed {
+            return;
+        }
+        let install = format!(
+            "RUN npm install --global --prefix /usr/local {release} && rm -rf /root/.npm /tmp/node-compile-cache"
+        );
+        match self.base().map(|base| pallets::software(&base.package)) {
+            Some("node") => self.setup.push(install),
+            _ => self.insert_before(line, &[install]),
+        }
+    }
+
+    /// Replaces `COPY --from=…/uv /uv DIRECTORY`. A copy that has a digest works as it is, because uv is static.
+    fn replace_copy_of_uv(&mut self, line: &Line) {
+        let Kind::Copy(copy) = &line.kind else { return };
+        let Some((image, tag)) = copy.from.as_ref().map(|word| split_tag(&word.text)) else { return };
+        let programs: Vec<_> =
+            copy.transfer.sources.iter().map(|path| path.text.trim_start_matches('/')).collect();
+        let is_uv = image.ends_with("astral-sh/uv") && programs.iter().all(|name| is_in("uv uvx", name));
+        if is_uv && !line.text.contains(['@', '$']) && self.has("core/python") {
+            self.insert_before(
+                line,
+                &[install_uv(tag.unwrap_or_default(), &programs, &copy.transfer.dest.text)],
+            );
+            self.outcome.edits.remove_lines(&line.range);
+        }
+    }
+
+    /// Replaces `COPY --from=composer /usr/bin/composer PATH`, unless it asks for a particular release.
+    fn replace_copy_of_composer(&mut self, line: &Line) {
+        let Kind::Copy(copy) = &line.kind else { return };
+        let Some(from) = &copy.from else { return };
+        let is_composer = Original::of(&from.text)
+            .is_some_and(|old| old.name == "composer" && matches!(old.tag.as_str(), "" | "2" | "latest"));
+        let is_stage = self.document.origin(self.index, from).0.span() != from.span();
+        let copies_program = copy.transfer.sources.iter().all(|path| path.text == COMPOSER);
+        let has_php = self.is_on("pallet/php") || self.is_on("pallet/php-dev");
+        if !is_composer || is_stage || !copies_program || !has_php || line.text.contains(['@', '$']) {
+            return;
+        }
+        let package = "user/composer".parse().expect("a package name");
+        let Some(mut lines) = self.copy_lines(line.range.start, vec![package]) else { return };
+        let destination = copy.transfer.dest.text.as_str();
+        if !matches!(destination, COMPOSER | "/usr/bin" | "/usr/bin/") {
+            lines.push(format!("RUN {}", install_programs(&[COMPOSER.to_owned()], destination)));
+        }
+        self.insert_before(line, &lines);
+        self.outcome.edits.remove_lines(&line.range);
+    }
+}
+
+fn uses_option(line: &Line, programs: &str, options: &str) -> bool {
+    let commands = line.commands.iter().filter(|command| is_in(programs, command.program()));
+    commands.flat_map(|command| command.arguments()).flat_map(words).any(|word| is_in(options, word))
+}
+
+/// The line that takes uv's programs from its Python package, in the version of the image with this tag.
+fn install_uv(tag: &str, programs: &[&str], destination: &str) -> String {
+    let requirement = match versions::leading(tag) {
+        Some(version) if versions::numbers(version).len() < 3 => format!("'uv=={version}.*'"),
+        Some(version) => format!("uv=={version}"),
+        None => "uv".to_owned(),
+    };
+    let files: Vec<_> = programs.iter().map(|name| format!("/tmp/uv/bin/{name}")).collect();
+    let install = install_programs(&files, destination);
+    format!("RUN pip install --no-cache-dir --target /tmp/uv {requirement} && {install} && rm -r /tmp/uv")
+}
+
+/// The command that puts these programs where COPY would.
+fn install_programs(files: &[String], destination: &str) -> String {
+    match files {
+        [file] if !destination.ends_with('/') => format!("install -D {file} {destination}"),
+        _ => format!("install -Dt {destination} {}", files.join(" ")),
+    }
+}

@@ -1,0 +1,235 @@
+//! Whether users get what the clone has released. A site is judged as a new client would judge it.
+
+mod examine;
+
+use super::{Overview, StatusOptions};
+use crate::agenda::{Duty, Task, build_command, cairn};
+use cairn_build::record::{BuildRecord, Origin};
+use cairn_client::publishers::Download;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::platform::Platform;
+use cairn_core::reference::url;
+use cairn_core::text::redact;
+use cairn_fetch::image::evidence;
+use cairn_publish::receipt::{self, Receipt, Route};
+use cairn_trust::bundle::Bundle;
+use cairn_trust::directory::Evidence;
+use cairn_trust::gate::Gate;
+use cairn_trust::statement::Snapshot;
+use cairn_trust::{collect, destination};
+use cairn_workspace::Workspace;
+use cairn_workspace::trust::SiteOptions;
+use std::sync::Arc;
+
+struct Site {
+    place: String,
+    bundle: std::result::Result<Arc<Bundle>, String>,
+    /// Somebody named it, or published to it. The policy's repository may never have been set up.
+    must_answer: bool,
+}
+
+#[derive(Clone)]
+enum Finding {
+    /// Its signatures are up to date, and this snapshot is in force there.
+    Current(Option<Snapshot>),
+    /// It lacks an objection, or the end of one, but no current image is affected.
+    Behind,
+    /// Publishing again would help its users.
+    Stale(String),
+    /// The clone cannot be published over it.
+    Diverged(Failure),
+    /// Publishing now would lock out some of its users.
+    Waiting(String),
+    /// A tag is wrong, and publishing this tree would not repair it.
+    Damaged(String),
+    /// Nothing is due, but people should know this.
+    Note(String),
+}
+
+#[derive(Default)]
+pub struct Sites {
+    receipts: Vec<Receipt>,
+    sites: Vec<Site>,
+    /// What the clone would publish.
+    own: Arc<Bundle>,
+}
+
+impl Sites {
+    /// Reads the directory that this machine publishes to, and the live sites.
+    pub fn download(workspace: &Workspace, gate: &Gate, options: &StatusOptions<'_>) -> Result<Sites> {
+        let (Ok(judge), store) = (gate.judge(), workspace.store()?) else { return Ok(Sites::default()) };
+        let read = |place: String, must_answer: bool| {
+            let bundle =
+                evidence::download(store, &place, None, workspace.ui()).map_err(|why| why.to_string());
+            let parse = |bytes: Vec<u8>| {
+                Bundle::parse(&bytes).map(Arc::new).ok_or("its evidence is damaged".to_owned())
+            };
+            Site { place, bundle: bundle.and_then(parse), must_answer }
+        };
+        let receipts = Receipt::all(store, workspace.root()?);
+        let directories = receipts.iter().filter(|receipt| receipt.route == Route::Publish);
+        let mut sites: Vec<Site> = directories.map(|receipt| read(receipt.place.clone(), true)).collect();
+        let address = &judge.trust.policy.repository;
+        if !options.sites.is_empty() {
+            let named = SiteOptions { from: options.sites.to_vec(), root: None }.places(&[]);
+            sites.extend(named.into_iter().map(|place| read(place, true)));
+        } else if !options.offline && judge.last_complete().is_some() && !is_placeholder(address) {
+            let mut publishers = workspace.publishers(&SiteOptions::default(), Download::Required)?;
+            publishers.mirrors.clear();
+            let mut answers = publishers.places(address).into_iter().map(|place| read(place, false));
+            sites.extend(match answers.next() {
+                Some(first) if first.bundle.is_err() => {
+                    answers.find(|site| site.bundle.is_ok()).or(Some(first))
+                }
+                first => first,
+            });
+        }
+        // Whether a push has to wait depends on what the registry holds.
+        for receipt in receipts.iter().filter(|receipt| receipt.route != Route::Publish) {
+            let place = url(&receipt.place);
+            let is_read = sites.iter().any(|site| site.place == place);
+            if !options.offline && !is_read && !destination::unfinished(gate).is_empty() {
+                sites.push(read(place, false));
+            }
+        }
+        let mut all = Sites { receipts, sites, own: Arc::default() };
+        all.collect_own(gate);
+        Ok(all)
+    }
+
+    /// Notes what the clone would publish. If that fails, a repair is due, and there is nothing to compare.
+    pub fn collect_own(&mut self, gate: &Gate) {
+        if !self.sites.is_empty() {
+            match collect::bundle(gate) {
+                Ok(own) => self.own = Arc::new(own),
+                Err(_) => self.sites.clear(),
+            }
+        }
+    }
+
+    /// Remembers the disputes and withdrawals that only a site has. Returns whether there were any.
+    pub fn bring_bad_news(&self, gate: &Gate) -> bool {
+        let Ok(judge) = gate.judge() else { return false };
+        let bundles =
+            self.alike().filter_map(|sites| sites[0].bundle.clone().ok()).filter(|one| *one != self.own);
+        // A site that cannot be read must not stop status. It is reported when it is compared.
+        bundles.filter(|bundle| judge.learn(&Evidence::Bundle(bundle.clone())).unwrap_or(false)).count() > 0
+    }
+
+    /// A live site usually equals the directory behind it, and is then judged only once.
+    fn alike(&self) -> impl Iterator<Item = &[Site]> {
+        self.sites.chunk_by(|a, b| a.bundle.is_ok() && a.bundle == b.bundle)
+    }
+
+    fn findings(&self, workspace: &Workspace, gate: &Gate) -> Result<Vec<(&String, Finding)>> {
+        let mut findings = Vec::new();
+        for sites in self.alike() {
+            let of_signatures = sites[0].examine_signatures(gate, &self.own)?;
+            for site in sites {
+                let of_tags = match &of_signatures {
+                    Finding::Current(Some(snapshot)) => site.examine_tags(workspace.store()?, gate, snapshot),
+                    _ => None,
+                };
+                findings.push((&site.place, of_tags.unwrap_or_else(|| of_signatures.clone())));
+            }
+        }
+        Ok(findings)
+    }
+
+    /// Adds a task or a note for each site that differs from the clone. Returns this machine's commands.
+    pub fn compare(
+        &self,
+        workspace: &Workspace,
+        gate: &Gate,
+        overview: &mut Overview,
+    ) -> Result<Vec<String>> {
+        let findings = self.findings(workspace, gate)?;
+        let mut commands = Vec::new();
+        for receipt in &self.receipts {
+            let own =
+                findings.iter().find(|(place, _)| [&receipt.place, &url(&receipt.place)].contains(place));
+            for platform in platforms_to_send(gate, receipt, own.map(|(_, finding)| finding)) {
+                commands.extend(
+                    missing_build(workspace, gate.on(platform))?.filter(|build| !commands.contains(build)),
+                );
+                commands.push(cairn(platform, &receipt.arguments()));
+            }
+        }
+        let how = match self.receipts.first() {
+            None => " (by whoever runs cairn publish or cairn push)".to_owned(),
+            Some(receipt) if commands.is_empty() => format!(" (copy {} there)", receipt.place),
+            Some(_) => String::new(),
+        };
+        let (tasks, notes) = (&mut overview.agenda.tasks, &mut overview.notes);
+        for (place, finding) in findings {
+            let place = redact(place);
+            match finding {
+                Finding::Current(_) | Finding::Behind => {}
+                Finding::Note(what) => notes.push(format!("{place} {what}")),
+                Finding::Waiting(why) => notes.push(format!("Do not update {place} yet: {why}.")),
+                Finding::Damaged(why) => {
+                    tasks.push(Task::new(Duty::Publish, format!("a check of {place}: {why}")))
+                }
+                Finding::Stale(why) => {
+                    tasks.push(Task::new(Duty::Publish, format!("an update of {place}{how}: {why}")))
+                }
+                Finding::Diverged(why) => {
+                    tasks.push(Task::new(Duty::Publish, format!("a check of {place}: {}", why.what)));
+                    notes.extend(
+                        why.hints.iter().map(|hint| format!("{place}: {}", workspace.scope().render(hint))),
+                    );
+                }
+            }
+        }
+        Ok(commands)
+    }
+}
+
+/// `finding` is about the receipt's place.
+fn platforms_to_send(gate: &Gate, receipt: &Receipt, finding: Option<&Finding>) -> Vec<Platform> {
+    let outdated = receipt.outdated(gate);
+    match finding {
+        Some(Finding::Diverged(_) | Finding::Waiting(_)) => Vec::new(),
+        // Somebody else has changed it since this machine's last run, so all of it is sent again.
+        Some(Finding::Stale(_) | Finding::Behind) if outdated.is_empty() => {
+            gate.platforms().filter(|one| !one.recorded().is_empty()).map(Gate::platform).collect()
+        }
+        _ => outdated,
+    }
+}
+
+/// The command that builds the trusted images that this store lacks.
+fn missing_build(workspace: &Workspace, gate: &Gate) -> Result<Option<String>> {
+    let store = workspace.store()?;
+    let trusted = receipt::trusted(gate).into_iter().filter_map(|(name, _)| gate.subject(name));
+    let missing = trusted.filter(|subject| {
+        let record = |origin| BuildRecord::load(store, origin, &subject.definition).ok().flatten();
+        let mut records =
+            [Origin::Built, Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter().filter_map(record);
+        !records.any(|record| store.has_blob(&record.image))
+    });
+    Ok(build_command(gate, &missing.collect::<Vec<_>>()))
+}
+
+/// Whether an address is under a name that RFC 2606 reserves, so that there is no site to ask.
+fn is_placeholder(address: &str) -> bool {
+    let host = format!(".{}", address.split(['/', ':']).next().unwrap_or_default());
+    [".example", ".invalid", ".test", ".example.com", ".example.net", ".example.org"]
+        .iter()
+        .any(|end| host.ends_with(end))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_addresses_in_the_manual_are_never_contacted() {
+        assert!(
+            ["registry.example/cairn", "images.example.org:8443", "example.com"]
+                .into_iter()
+                .all(is_placeholder)
+        );
+        assert!(!["myexample.org", "127.0.0.1:80/a.test"].into_iter().any(is_placeholder));
+    }
+}
