@@ -1,0 +1,3 @@
+package Ada is
+   pragma Pure;
+end Ada;

@@ -1,0 +1,2 @@
+with Alphabet;
+package Letters renames Alphabet;

@@ -1,0 +1,1 @@
+function Parser (Text : String) return Integer;

@@ -1,0 +1,4 @@
+package Print is
+   procedure Put (Text : String);
+   procedure Line (Text : String);
+end Print;
