@@ -3,11 +3,11 @@
 
 use std::io::Read;
 
-use cairn_core::tar::{Accept, Reader, Writer};
+use cairn_core::tar::{Strictness, Reader, Writer};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
-    for accept in [Accept::Layer, Accept::Archive] {
+    for accept in [Strictness::Layer, Strictness::Archive] {
         let mut reader = Reader::new(bytes, accept);
         while let Ok(Some(entry)) = reader.next_entry() {
             let mut data = Vec::new();
@@ -17,7 +17,7 @@ fuzz_target!(|bytes: &[u8]| {
             assert_eq!(data.len() as u64, entry.size());
         }
     }
-    let mut reader = Reader::new(bytes, Accept::Canonical);
+    let mut reader = Reader::new(bytes, Strictness::Canonical);
     let mut writer = Writer::new(Vec::new());
     loop {
         match reader.next_entry() {

@@ -22,7 +22,7 @@ use cairn_core::json::Value;
 use cairn_core::layout::LOCAL;
 use cairn_core::reference::split_tag;
 use cairn_core::store::Store;
-use cairn_core::tar::{Accept, Reader};
+use cairn_core::tar::{Reader, Strictness};
 use cairn_core::url::is_url;
 use cairn_fetch::image::registry::{PREFIX, RegistryClient};
 use cairn_packed::Packing;
@@ -223,7 +223,7 @@ fn checked_copy(store: &Store, source: impl Read, expected: Digest, limit: u64) 
 }
 
 fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) -> Attempt<Layer> {
-    let mut strict = Reader::new(BufReader::new(&tar), Accept::Canonical);
+    let mut strict = Reader::new(BufReader::new(&tar), Strictness::Canonical);
     let mut entries = std::iter::from_fn(|| strict.next_entry().transpose()).enumerate();
     let is_canonical = entries.all(|(number, entry)| entry.is_ok() && number < Builder::MAX_FILES);
     tar.rewind()?;

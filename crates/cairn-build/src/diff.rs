@@ -23,7 +23,7 @@ use std::path::{Path, PathBuf};
 
 use cairn_core::digest::{Digest, Hasher};
 use cairn_core::image::Image;
-use cairn_core::tar::{self, Accept, Kind, Reader};
+use cairn_core::tar::{self, Kind, Reader, Strictness};
 use cairn_core::text::visible_line;
 
 pub use cause::{Cause, Known};
@@ -236,7 +236,7 @@ pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<Files, Error>
         let failed = |source| Error::Io { path: path.clone(), source };
         let at = Cell::new(0);
         let mut hashed = Hashed { from: open(&path)?, hasher: Hasher::new(), at: &at };
-        let mut reader = Reader::new(&mut hashed, Accept::Layer);
+        let mut reader = Reader::new(&mut hashed, Strictness::Layer);
         while let Some(entry) = reader.next_entry().map_err(|source| Error::Layer { layer, source })? {
             if matches!(entry.kind, Kind::Whiteout | Kind::Opaque) {
                 remove_inside(&mut files, &entry.path);

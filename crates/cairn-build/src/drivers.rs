@@ -26,7 +26,7 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Mode, Op, Plan, Step};
 use cairn_core::store::{self, Store, TempDir};
-use cairn_core::tar::{Accept, Kind, ReadError, Reader};
+use cairn_core::tar::{Kind, ReadError, Reader, Strictness};
 use cairn_core::tree::{FileKind, Package};
 use cairn_packed::Packing;
 
@@ -319,7 +319,7 @@ fn open_layer(path: &Path) -> io::Result<Box<dyn Read>> {
 /// found to be relative and without `..`.
 pub fn unpack(archive: impl Read, into: &Path) -> Result<(), DriverError> {
     fs::create_dir(into)?;
-    let mut reader = Reader::new(archive, Accept::Archive);
+    let mut reader = Reader::new(archive, Strictness::Archive);
     let mut links = Vec::new();
     while let Some(entry) = reader.next_entry()? {
         let path = into.join(text(&entry.path)?);

@@ -9,7 +9,7 @@ use cairn_core::digest::Digest;
 use cairn_core::plan::SourceUrl;
 pub use cairn_core::platform::TWINS;
 use cairn_core::store::Store;
-use cairn_core::tar::{Accept, Reader};
+use cairn_core::tar::{Reader, Strictness};
 use cairn_packed::Packing;
 
 use crate::chain::{Trees, set_root_mode};
@@ -70,7 +70,7 @@ pub(crate) fn directory(
 
 fn extract(mut package: File, mut program: File) -> io::Result<()> {
     package.seek(SeekFrom::Start(DATA))?;
-    let mut archive = Reader::new(Packing::Xz.unpack(BufReader::new(package)), Accept::Archive);
+    let mut archive = Reader::new(Packing::Xz.unpack(BufReader::new(package)), Strictness::Archive);
     while let Some(entry) = archive.next_entry().map_err(io::Error::other)? {
         if entry.path == b"usr/bin/qemu-aarch64" {
             io::copy(&mut archive, &mut program)?;

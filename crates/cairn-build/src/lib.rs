@@ -8,7 +8,7 @@
 //!              digests/GROUP.txt <── image digest <── layers <── trees <────┘
 //! ```
 //!
-//! Everything that decides a result is plain data: [`request::Request`] for a RUN,
+//! Everything that decides a result is plain data: [`request::RunRequest`] for a RUN,
 //! [`cairn_core::plan::Plan`] for a package. A step whose key was executed before is
 //! not executed again ([`steps`]); a package whose definition digest has a build
 //! record is not even planned ([`record`]).

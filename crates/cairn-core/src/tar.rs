@@ -38,7 +38,7 @@ mod writer;
 pub use device::{DEVICE_XATTR, make_device, read_device};
 pub use entry::{BadPath, Entry, Kind, check_path, order};
 pub use extract::{ExtractError, extract};
-pub use reader::{Accept, ReadError, Reader, is_header};
+pub use reader::{ReadError, Reader, Strictness, is_header};
 pub use rules::Violation;
 pub(crate) use walk::write_any_tree;
 pub use walk::{OWNER_XATTR, Owners, WalkError, write_tree};

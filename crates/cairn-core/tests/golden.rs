@@ -13,7 +13,7 @@ use cairn_core::containerfile::parse;
 use cairn_core::digest::Digest;
 use cairn_core::image;
 use cairn_core::plan::plan;
-use cairn_core::tar::{Accept, Owners, Reader, Writer, extract, write_tree};
+use cairn_core::tar::{Owners, Reader, Strictness, Writer, extract, write_tree};
 
 fn golden() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/tool/golden")
@@ -107,7 +107,7 @@ fn every_layer_of_buildkit_is_read_and_written_back_to_the_byte() {
 /// Reads a layer entry by entry and writes it again.
 fn rewrite(layer: &Path) -> io::Result<Digest> {
     let file = BufReader::new(File::open(layer)?);
-    let mut reader = Reader::new(file, Accept::Canonical);
+    let mut reader = Reader::new(file, Strictness::Canonical);
     let mut writer = Writer::new(Vec::new());
     while let Some(entry) = reader.next_entry().map_err(io::Error::other)? {
         writer.append(&entry, &mut reader).map_err(io::Error::other)?;
@@ -125,7 +125,7 @@ fn unpack_and_pack(layer: &Path) -> io::Result<Digest> {
     } else {
         Owners::Logical { default: (0, 0), others: BTreeMap::new() }
     };
-    let packed = extract(&mut Reader::new(file, Accept::Layer), &dir, &owners)
+    let packed = extract(&mut Reader::new(file, Strictness::Layer), &dir, &owners)
         .map_err(io::Error::other)
         .and_then(|owners| write_tree(&dir, &owners, Vec::new()).map_err(io::Error::other));
     // Without privileges, directories that forbid it must be opened first.

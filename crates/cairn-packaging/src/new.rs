@@ -24,7 +24,7 @@ use std::path::Path;
 use template::Draft;
 
 /// What the packager typed.
-pub struct Request<'a> {
+pub struct NewPackage<'a> {
     pub name: &'a str,
     /// An address, a file, or the name of a Debian source package.
     pub source: &'a str,
@@ -74,7 +74,7 @@ pub fn write(dir: &Path, name: &str, text: &str) -> Result<()> {
 }
 
 /// Brings the archive into the store, whatever it was called on the command line.
-pub fn archive(packager: &Packager<'_>, args: &Request<'_>) -> Result<Archive> {
+pub fn archive(packager: &Packager<'_>, args: &NewPackage<'_>) -> Result<Archive> {
     let (given, store) = (args.source, packager.store);
     let (url, checksum) = if is_http(given) {
         (given, import_with(store, given, |file| packager.fetcher.unhashed(given, file))?)
@@ -91,7 +91,7 @@ pub fn archive(packager: &Packager<'_>, args: &Request<'_>) -> Result<Archive> {
 }
 
 /// The newest upstream archive of a Debian source package that can still be downloaded.
-fn debian(packager: &Packager<'_>, args: &Request<'_>) -> Result<Archive> {
+fn debian(packager: &Packager<'_>, args: &NewPackage<'_>) -> Result<Archive> {
     let name = args.source;
     let by_url = format!("cairn new {} https://…/{name}-VERSION.tar.gz", args.name);
     let unknown = |why: &str| format!("can't find {name}: it is neither an address nor a file, and {why}");

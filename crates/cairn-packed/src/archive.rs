@@ -6,7 +6,7 @@
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use crate::Packing;
-use cairn_core::tar::{Accept, Entry, Kind, ReadError, Reader};
+use cairn_core::tar::{Entry, Kind, ReadError, Reader, Strictness};
 
 /// How much of a file decides what it is.
 pub const HEAD: usize = 512;
@@ -107,7 +107,7 @@ fn unpacked_entries(
     if !is_tar {
         return if packed { Ok(entry(&plain_file("", 0), &mut whole)?) } else { Err(Error::Unknown) };
     }
-    let mut reader = Reader::new(BufReader::with_capacity(64 << 10, whole), Accept::Archive);
+    let mut reader = Reader::new(BufReader::with_capacity(64 << 10, whole), Strictness::Archive);
     let mut files = 0;
     while let Some(next) = reader.next_entry()? {
         files += 1;

@@ -16,21 +16,21 @@ const OWN_PATHS: &str = "/etc/apk /etc/apt /etc/dpkg /etc/locale.gen /var/apt /v
 /// What the official PHP image has in `$PHPIZE_DEPS`.
 const PHPIZE_DEPS: &str = "autoconf file gcc make pkgconf";
 
-pub enum Request<'a> {
+pub enum Operation<'a> {
     Install(Vec<&'a Token>),
     Remove(Vec<&'a Token>),
     /// Updating indexes, upgrading, configuring the package manager, or cleaning up after it.
     Housekeeping,
 }
 
-impl Request<'_> {
+impl Operation<'_> {
     /// `None` for any other command, and for one that cannot be dropped because its output is used.
-    pub fn of(command: &Command) -> Option<Request<'_>> {
+    pub fn of(command: &Command) -> Option<Operation<'_>> {
         if command.before == Operator::Concurrent || command.after == Operator::Concurrent {
             return None;
         }
         if !is_in("apk apt apt-get aptitude", command.program()) {
-            return if is_housekeeping(command) { Some(Request::Housekeeping) } else { None };
+            return if is_housekeeping(command) { Some(Operation::Housekeeping) } else { None };
         }
         let (mut words, mut operands) = (command.words[1..].iter(), Vec::new());
         while let Some(word) = words.next() {
@@ -43,12 +43,12 @@ impl Request<'_> {
         }
         let (verb, packages) = operands.split_first()?;
         match verb.value.as_str() {
-            "add" | "install" => Some(Request::Install(packages.to_vec())),
+            "add" | "install" => Some(Operation::Install(packages.to_vec())),
             "del" | "remove" | "purge" | "autoremove" | "autopurge" => {
-                Some(Request::Remove(packages.to_vec()))
+                Some(Operation::Remove(packages.to_vec()))
             }
             "update" | "upgrade" | "dist-upgrade" | "full-upgrade" | "cache" | "clean" | "autoclean"
-            | "dist-clean" | "distclean" => Some(Request::Housekeeping),
+            | "dist-clean" | "distclean" => Some(Operation::Housekeeping),
             _ => None,
         }
     }
@@ -81,8 +81,8 @@ pub fn names(word: &Token) -> impl Iterator<Item = &str> {
 
 /// The packages that a command installs.
 pub fn installed(command: &Command) -> Vec<&str> {
-    match Request::of(command) {
-        Some(Request::Install(words)) => words.into_iter().flat_map(names).collect(),
+    match Operation::of(command) {
+        Some(Operation::Install(words)) => words.into_iter().flat_map(names).collect(),
         _ => Vec::new(),
     }
 }

@@ -1,7 +1,7 @@
 //! What is in an image: its files, and the SBOMs among them.
 
 use cairn_core::image::Image;
-use cairn_core::tar::{Accept, Kind, ReadError, Reader};
+use cairn_core::tar::{Kind, ReadError, Reader, Strictness};
 use std::collections::BTreeMap;
 use std::io::{BufReader, Read};
 
@@ -36,7 +36,7 @@ pub fn read(directory: &Directory, image: &Image) -> Result<Contents, Error> {
         let damaged = |source: ReadError| Error::Layer { layer: layer.digest, source };
         let layer = std::fs::File::open(directory.path(&blob_path(&layer.digest))).map_err(Error::Read)?;
         let layer = BufReader::with_capacity(1 << 20, layer);
-        let mut reader = Reader::new(layer, Accept::Layer);
+        let mut reader = Reader::new(layer, Strictness::Layer);
         while let Some(entry) = reader.next_entry().map_err(damaged)? {
             let link = match &entry.kind {
                 Kind::Whiteout | Kind::Opaque => {

@@ -57,7 +57,7 @@ pub fn mirrors(gate: &Gate, places: &[String]) -> Vec<String> {
 }
 
 /// What the caller chooses and supplies.
-pub struct Request<'a> {
+pub struct ExportOptions<'a> {
     /// Registries that have the images under another name.
     pub mirrors: &'a [String],
     /// podman gets no rule for a tag or a group.
@@ -77,12 +77,12 @@ pub struct Export<'a> {
     packages: BTreeMap<Name, admitted::Package>,
     /// Absolute: clients are told paths below it.
     dir: PathBuf,
-    request: &'a Request<'a>,
+    request: &'a ExportOptions<'a>,
     output: &'a dyn Report,
 }
 
 /// Writes the files of all clients into `dir`.
-pub fn run(gate: &Gate, dir: &Path, request: &Request<'_>, output: &dyn Report) -> Result<()> {
+pub fn run(gate: &Gate, dir: &Path, request: &ExportOptions<'_>, output: &dyn Report) -> Result<()> {
     gate.judge()?;
     fs::create_dir_all(dir).map_err(doing(format!("make {}", dir.display())))?;
     let dir = dir.canonicalize().map_err(doing(format!("open {}", dir.display())))?;
@@ -103,7 +103,7 @@ pub fn run(gate: &Gate, dir: &Path, request: &Request<'_>, output: &dyn Report) 
 
 /// The text of `policy-with-keys.json`; `None` if podman could accept no image by it.
 pub fn podman_policy(gate: &Gate, mirrors: &[String], manifests: Manifests<'_>) -> Result<Option<String>> {
-    let request = Request { mirrors, digests_only: false, manifests };
+    let request = ExportOptions { mirrors, digests_only: false, manifests };
     let export = Export::new(gate, PathBuf::new(), &request, &|_: &str| {})?;
     Ok(Some(containers::self_contained(&export)?).filter(|policy| policy.contains("\"signedBy\"")))
 }
@@ -112,7 +112,7 @@ impl<'a> Export<'a> {
     fn new(
         gate: &'a Gate,
         dir: PathBuf,
-        request: &'a Request<'a>,
+        request: &'a ExportOptions<'a>,
         output: &'a dyn Report,
     ) -> Result<Export<'a>> {
         let judge = gate.judge()?;

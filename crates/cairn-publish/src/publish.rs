@@ -30,7 +30,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// What to publish, and from where.
-pub struct Request<'a> {
+pub struct Publication<'a> {
     /// The directory with `packages/`.
     pub root: &'a Path,
     pub tree: &'a Tree,
@@ -68,7 +68,7 @@ pub struct Summary {
 }
 
 /// Publishes into `dir`.
-pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
+pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     let failed = || doing::<Error>(format!("publish to {}", dir.display()));
     let directory = Directory::open(dir).map_err(failed())?;
     // Another run may have written to it before this one got the lock.
@@ -117,7 +117,7 @@ pub fn run(dir: &Path, request: &Request<'_>) -> Result<Summary, Failure> {
 
 /// One run, and what it collects for the files that list everything.
 struct Run<'a> {
-    request: &'a Request<'a>,
+    request: &'a Publication<'a>,
     directory: &'a Directory,
     site: Site,
     evidence: Option<evidence::Update>,

@@ -60,8 +60,8 @@ pub use probe::{Check, probe, probe_emulation};
 pub use remedy::ANOTHER_DISK;
 pub use request::{Conditions, Emulation, Limits, LowerMetadata, Mount, Request};
 pub use run::run;
-pub use single_uid::leave_lone_root;
-pub use sys::heed_children;
+pub use single_uid::drop_single_uid_root;
+pub use sys::reset_sigchld;
 
 /// Rootless only: the extended attribute that holds the owner a command gave to a
 /// regular file or directory, as `uid:gid` in decimal. A file without it, in the

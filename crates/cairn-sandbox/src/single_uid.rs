@@ -21,7 +21,7 @@ const TO_RENAME: u64 = 1 << 31;
 /// Makes such a root an ordinary user; does nothing for anybody else. To be called before there are threads.
 ///
 /// Where the kernel refuses, all stays as it was, and the first build says what it cannot do.
-pub fn leave_lone_root() {
+pub fn drop_single_uid_root() {
     let is_root = rustix::process::geteuid().is_root();
     let is_alone = || fs::read_to_string("/proc/self/uid_map").is_ok_and(|map| users(&map) == 1);
     let may = || fs::read_to_string("/proc/self/status").is_ok_and(|status| rights(&status) & TO_RENAME != 0);

@@ -239,9 +239,9 @@ pub fn default_signals() {
     }
 }
 
-/// Hear of children that end. Some supervisors, cron daemons and CI agents ignore SIGCHLD, and what
-/// they start inherits that: then no exit status of any child can be read. For the beginning of `main`.
-pub fn heed_children() {
+/// Restores the default action of SIGCHLD. Some supervisors, cron daemons and CI agents ignore it, and their
+/// children inherit that. No exit status could then be read, so `main` calls this first.
+pub fn reset_sigchld() {
     // SAFETY: the default is no function of ours.
     unsafe { libc::signal(libc::SIGCHLD, libc::SIG_DFL) };
 }

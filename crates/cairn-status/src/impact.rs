@@ -7,7 +7,7 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Op, Plan};
 use cairn_core::store::Store;
-use cairn_core::tar::{Accept, Reader};
+use cairn_core::tar::{Reader, Strictness};
 use cairn_core::tree::{Configs, Name, Tree};
 use cairn_trust::gate::Gate;
 use cairn_trust::subject::Subject;
@@ -191,7 +191,8 @@ fn sboms_in_directory(directory: &Path) -> Option<Vec<Vec<u8>>> {
 }
 
 fn sboms_in_layer(blob: &Path) -> Option<Vec<Vec<u8>>> {
-    let mut reader = Reader::new(BufReader::with_capacity(1 << 16, File::open(blob).ok()?), Accept::Layer);
+    let mut reader =
+        Reader::new(BufReader::with_capacity(1 << 16, File::open(blob).ok()?), Strictness::Layer);
     let mut sboms = Vec::new();
     while let Some(entry) = reader.next_entry().ok()? {
         if entry.path.starts_with(SBOMS.as_bytes()) && entry.size() > 0 {

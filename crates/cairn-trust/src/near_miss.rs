@@ -99,7 +99,7 @@ fn is_executable(file: &FileEntry) -> bool {
 }
 
 /// Files of a package that an editor or a file manager probably left there.
-pub fn litter(package: &Package) -> impl Iterator<Item = &str> {
+pub fn stray_files(package: &Package) -> impl Iterator<Item = &str> {
     package.files.iter().map(|file| file.path.as_str()).filter(|path| {
         let name = path.rsplit('/').next().unwrap_or_default();
         let endings =

@@ -51,8 +51,8 @@ fn refuse(error: &clap::Error) -> ExitCode {
 }
 
 fn main() -> ExitCode {
-    cairn_sandbox::heed_children();
-    cairn_sandbox::leave_lone_root();
+    cairn_sandbox::reset_sigchld();
+    cairn_sandbox::drop_single_uid_root();
     end_where_nothing_can_be_printed();
     let cli = match Cli::read() {
         Ok(cli) => cli,

@@ -6,7 +6,7 @@
 //! the order in which they come; what is in memory is the list of entries.
 
 use cairn_core::digest::{self, Digest};
-use cairn_core::tar::{Accept, Entry, Kind, ReadError, Reader, WriteError, Writer, order};
+use cairn_core::tar::{Entry, Kind, ReadError, Reader, Strictness, WriteError, Writer, order};
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -141,7 +141,7 @@ fn write<W: Write>(mut nodes: Vec<Node>, mut scratch: File, to: W) -> Result<W, 
 }
 
 fn collect(from: impl Read, scratch: &mut impl Write) -> Result<Vec<Node>, NormalError> {
-    let mut reader = Reader::new(from, Accept::Layer);
+    let mut reader = Reader::new(from, Strictness::Layer);
     let mut nodes: Vec<Node> = Vec::new();
     let mut by_path: BTreeMap<Vec<u8>, usize> = BTreeMap::new();
     let mut end = 0;

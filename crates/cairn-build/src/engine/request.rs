@@ -1,7 +1,7 @@
 //! All that decides what a RUN does, as plain data.
 //!
 //! ```text
-//! Request ──key()──────> step key: the same request is never run twice
+//! RunRequest ──key()───> step key: the same request is never run twice
 //!    └────to_sandbox()─> cairn_sandbox::Request: the same facts, with places on disk
 //! ```
 //!
@@ -25,7 +25,7 @@ const PIPES: &str = "/dev/pipes";
 
 /// One RUN.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Request {
+pub struct RunRequest {
     /// The files it sees.
     pub chain: Chain,
     /// Program and arguments.
@@ -124,7 +124,7 @@ impl Default for Circumstances {
     }
 }
 
-impl Request {
+impl RunRequest {
     /// Names the result. [`Circumstances`] are not in it: they must not matter.
     pub fn key(&self) -> Digest {
         let mut key = Key::new("run 2");
@@ -134,8 +134,8 @@ impl Request {
         self.finish(key)
     }
 
-    /// The name that cairn b4c3384 gave it, whose sandbox showed a command other things.
-    pub fn key_of_b4c3384(&self) -> Digest {
+    /// Its key in stores of the first release, whose sandbox showed a command other things.
+    pub fn legacy_key(&self) -> Digest {
         self.finish(Key::new("run 1"))
     }
 
@@ -261,8 +261,8 @@ mod tests {
     use super::*;
     use crate::chain::Tree;
 
-    fn request() -> Request {
-        Request {
+    fn request() -> RunRequest {
+        RunRequest {
             chain: Chain::default(),
             argv: vec!["/bin/true".into()],
             env: vec![("A".into(), "b".into())],
@@ -288,21 +288,21 @@ mod tests {
         let tmpfs = |size| Mount::Tmpfs { target: "/t".into(), size };
         let file = InlineFile { name: "EOF".into(), data: b"x".to_vec() };
         let others = [
-            Request { chain: chain.clone(), ..request() },
-            Request { argv: vec!["/bin/false".into()], ..request() },
-            Request { argv: vec!["/bin/true".into(), String::new()], ..request() },
-            Request { env: vec![("Ab".into(), String::new())], ..request() },
-            Request { env: Vec::new(), ..request() },
-            Request { cwd: "/tmp".into(), ..request() },
-            Request { uid: 1, ..request() },
-            Request { gid: 1, ..request() },
-            Request { groups: vec![1], ..request() },
-            Request { mounts: vec![tmpfs(None)], ..request() },
-            Request { mounts: vec![tmpfs(Some(0))], ..request() },
-            Request { files: vec![file], ..request() },
-            Request { layer: true, ..request() },
+            RunRequest { chain: chain.clone(), ..request() },
+            RunRequest { argv: vec!["/bin/false".into()], ..request() },
+            RunRequest { argv: vec!["/bin/true".into(), String::new()], ..request() },
+            RunRequest { env: vec![("Ab".into(), String::new())], ..request() },
+            RunRequest { env: Vec::new(), ..request() },
+            RunRequest { cwd: "/tmp".into(), ..request() },
+            RunRequest { uid: 1, ..request() },
+            RunRequest { gid: 1, ..request() },
+            RunRequest { groups: vec![1], ..request() },
+            RunRequest { mounts: vec![tmpfs(None)], ..request() },
+            RunRequest { mounts: vec![tmpfs(Some(0))], ..request() },
+            RunRequest { files: vec![file], ..request() },
+            RunRequest { layer: true, ..request() },
         ];
-        let mut keys: Vec<Digest> = others.iter().map(Request::key).collect();
+        let mut keys: Vec<Digest> = others.iter().map(RunRequest::key).collect();
         keys.push(plain.key());
         keys.sort();
         keys.dedup();

@@ -18,7 +18,7 @@ use crate::error::Cause;
 use crate::layer;
 use crate::owner::{LinkOwners, Owner, Ownership};
 use crate::progress::Event;
-use crate::request::{Mount, Places, Request};
+use crate::request::{Mount, Places, RunRequest};
 use crate::steps::Key;
 use crate::users;
 use crate::view::View;
@@ -65,7 +65,7 @@ impl Build<'_> {
         files: &mut Files,
     ) -> Result<(), Cause> {
         let request = self.request(at, op, files)?;
-        let old = request.key_of_b4c3384();
+        let old = request.legacy_key();
         let key = if self.is_proven(&old)? { old } else { request.key() };
         let (key, caches) = self.kept_caches(op, key)?;
         let below = self.package.engine.trees.view(&request.chain)?;
@@ -73,7 +73,7 @@ impl Build<'_> {
     }
 
     /// The request that a RUN stands for.
-    fn request(&self, at: CurrentStep<'_>, op: &plan::Run, files: &Files) -> Result<Request, Cause> {
+    fn request(&self, at: CurrentStep<'_>, op: &plan::Run, files: &Files) -> Result<RunRequest, Cause> {
         let view = self.package.engine.trees.view(&files.chain)?;
         let (uid, gid) = users::resolve(&op.user, &view)?;
         let mut env = op.env.clone();
@@ -88,7 +88,7 @@ impl Build<'_> {
             op.mounts.iter().map(|mount| self.mount(mount)).collect::<Result<_, _>>()?;
         // As in BuildKit: what is mounted below another is not hidden by it.
         mounts.sort_by(|a, b| a.target().cmp(b.target()));
-        Ok(Request {
+        Ok(RunRequest {
             chain: files.chain.clone(),
             argv: op.argv.clone(),
             env,
@@ -172,7 +172,7 @@ impl Build<'_> {
     fn execute(
         &mut self,
         at: CurrentStep<'_>,
-        request: &Request,
+        request: &RunRequest,
         caches: &[caches::KeptCache<'_>],
         below: &View,
         root: &Path,
@@ -246,7 +246,7 @@ impl Build<'_> {
     }
 
     /// Makes what the writable mounts bind.
-    fn scratch(&self, request: &Request, tmp: &Path) -> Result<Vec<PathBuf>, Cause> {
+    fn scratch(&self, request: &RunRequest, tmp: &Path) -> Result<Vec<PathBuf>, Cause> {
         let mut places = Vec::new();
         for mount in &request.mounts {
             let Mount::Scratch { from, mode, owner, .. } = mount else { continue };

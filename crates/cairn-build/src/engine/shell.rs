@@ -16,7 +16,7 @@ use super::part::is_image;
 use super::stage::{Build, Files};
 use crate::copy::upper::Upper;
 use crate::error::{Cause, Error};
-use crate::request::{Places, Request};
+use crate::request::{Places, RunRequest};
 use crate::users;
 
 /// A shell that has ended.
@@ -117,7 +117,7 @@ impl Shell<'_> {
                 env.push((name.to_owned(), value));
             }
         }
-        let request = Request {
+        let request = RunRequest {
             chain: self.files.chain.clone(),
             argv: if argv.is_empty() { vec!["/bin/sh".to_owned()] } else { argv.to_vec() },
             env,

@@ -85,14 +85,14 @@ impl Area {
 
     /// Entries of the layers of a finished image, as `mode uid:gid kind path`.
     pub fn entries(&self, name: &str) -> Vec<String> {
-        use cairn_core::tar::{Accept, Kind, Reader};
+        use cairn_core::tar::{Kind, Reader, Strictness};
         let (built, _) = self.build(name);
         let built = built.unwrap_or_else(|error| panic!("{error}"));
         let store = self.store();
         let mut lines = Vec::new();
         for layer in &built.record.layers {
             let file = store.open_blob(layer).expect("the layer is whole");
-            let mut reader = Reader::new(file, Accept::Canonical);
+            let mut reader = Reader::new(file, Strictness::Canonical);
             while let Some(entry) = reader.next_entry().expect("the layer is canonical") {
                 let path = String::from_utf8_lossy(&entry.path).into_owned();
                 let tail = match &entry.kind {

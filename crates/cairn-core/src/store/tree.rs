@@ -78,7 +78,7 @@ impl Store {
             // No file has this owner, so each one gets its own written on it.
             false => Owners::Logical { default: (u32::MAX, u32::MAX), others: Others::new() },
         };
-        let mut reader = tar::Reader::new(blob, tar::Accept::Layer);
+        let mut reader = tar::Reader::new(blob, tar::Strictness::Layer);
         let owners = match tar::extract(&mut reader, &root, &owners).map_err(failed)? {
             Owners::Logical { others, .. } => Owners::Logical { default: (0, 0), others },
             Owners::Disk => Owners::Disk,

@@ -55,7 +55,7 @@ fn layer() -> Vec<u8> {
 }
 
 fn unpack(layer: &[u8], dir: &Path, owners: &Owners) -> Result<Owners, ExtractError> {
-    extract(&mut Reader::new(layer, Accept::Layer), dir, owners)
+    extract(&mut Reader::new(layer, Strictness::Layer), dir, owners)
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn an_archive_of_people_is_not_unpacked_as_a_layer() {
     // Its names may lead through its own links.
     let scratch = Scratch::new("archive");
     let bytes = layer();
-    let mut reader = Reader::new(bytes.as_slice(), Accept::Archive);
+    let mut reader = Reader::new(bytes.as_slice(), Strictness::Archive);
     let result = extract(&mut reader, &scratch.0, &nobody_noted());
     assert!(matches!(result, Err(ExtractError::NoLayer)));
 }

@@ -11,7 +11,7 @@ const MAX_RECORDS: u64 = 1 << 20;
 
 /// How much freedom the bytes have to say the same thing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Accept {
+pub enum Strictness {
     /// Only what [`super::Writer`] would have written, to the last byte.
     Canonical,
     /// Layers of other builders: any order, times, names of users.
@@ -50,7 +50,7 @@ pub enum ReadError {
 /// current entry's data; what is not read is skipped.
 pub struct Reader<R: Read> {
     source: R,
-    accept: Accept,
+    accept: Strictness,
     rules: Rules,
     /// Bytes read so far.
     offset: u64,
@@ -76,8 +76,8 @@ pub struct Reader<R: Read> {
 type Block = [u8; BLOCK];
 
 impl<R: Read> Reader<R> {
-    pub fn new(source: R, accept: Accept) -> Reader<R> {
-        let rules = Rules::new(accept == Accept::Canonical);
+    pub fn new(source: R, accept: Strictness) -> Reader<R> {
+        let rules = Rules::new(accept == Strictness::Canonical);
         Reader {
             source,
             accept,
@@ -97,7 +97,7 @@ impl<R: Read> Reader<R> {
 
     /// A reader for the layers of any builder: an archive whose extended attributes are skipped.
     pub fn foreign(source: R) -> Reader<R> {
-        Reader { is_foreign: true, ..Reader::new(source, Accept::Archive) }
+        Reader { is_foreign: true, ..Reader::new(source, Strictness::Archive) }
     }
 
     /// Whether file capabilities were among the skipped attributes.
@@ -107,7 +107,7 @@ impl<R: Read> Reader<R> {
 
     /// Whether entries keep the rules of layers, so that no name leads through a link.
     pub fn has_rules(&self) -> bool {
-        self.accept != Accept::Archive
+        self.accept != Strictness::Archive
     }
 
     /// When the current entry was changed, in seconds and nanoseconds; 1970 if it does not say so
@@ -135,7 +135,7 @@ impl<R: Read> Reader<R> {
             } else {
                 Rules::check(&entry)?;
             }
-            if self.accept == Accept::Canonical {
+            if self.accept == Strictness::Canonical {
                 let mut canonical = Vec::with_capacity(self.raw.len());
                 header::encode(&entry, &mut canonical);
                 if canonical != self.raw {
@@ -175,7 +175,7 @@ impl<R: Read> Reader<R> {
                 b'K' => (Some("linkpath"), true),
                 _ => return self.entry(&block, &records),
             };
-            if archive_only && self.accept != Accept::Archive {
+            if archive_only && self.accept != Strictness::Archive {
                 return Err(ReadError::Type { offset: self.start, kind: block[156] as char });
             }
             let data = self.special(&block)?;
@@ -200,7 +200,7 @@ impl<R: Read> Reader<R> {
         let mut name = long.cloned().unwrap_or_else(|| self.name(block));
         let mut kind = self.kind(block, records)?;
         self.had_capabilities |= records.contains_key("SCHILY.xattr.security.capability");
-        if self.accept == Accept::Archive {
+        if self.accept == Strictness::Archive {
             // Before there was a type for directories, a slash said it.
             if block[156] == 0 && name.last() == Some(&b'/') {
                 kind = Kind::Dir;
@@ -233,7 +233,7 @@ impl<R: Read> Reader<R> {
         let (path, kind) = deletion(name, kind, self.is_foreign);
         let mode = self.octal("mode", &block[100..108])?;
         // Old engines put the file type into the mode, too.
-        let type_bits = if self.accept == Accept::Canonical { 0 } else { 0o170000 };
+        let type_bits = if self.accept == Strictness::Canonical { 0 } else { 0o170000 };
         let entry = Entry {
             path,
             kind,
@@ -264,7 +264,7 @@ impl<R: Read> Reader<R> {
         };
         let kind = match block[156] {
             b'0' | 0 => Kind::File { size },
-            b'1' if self.accept == Accept::Archive => Kind::Hardlink { target: self.clean(&link())? },
+            b'1' if self.accept == Strictness::Archive => Kind::Hardlink { target: self.clean(&link())? },
             b'1' => Kind::Hardlink { target: link() },
             b'2' => Kind::Symlink { target: link() },
             b'3' => Kind::Char { major: device(329)?, minor: device(337)? },
@@ -275,7 +275,7 @@ impl<R: Read> Reader<R> {
                 return Err(ReadError::Type { offset: self.start, kind: other as char });
             }
         };
-        if size != 0 && !matches!(kind, Kind::File { .. }) && self.accept != Accept::Archive {
+        if size != 0 && !matches!(kind, Kind::File { .. }) && self.accept != Strictness::Archive {
             return Err(self.problem("a size on something that is not a file"));
         }
         Ok(kind)
@@ -296,7 +296,7 @@ impl<R: Read> Reader<R> {
             .and_then(|digits| digits.parse().ok())
             .ok_or_else(refuse)?;
         // Two lengths hide files from one reader or the other, whoever wrote the archive.
-        let tolerated = self.accept == Accept::Archive && key != "size";
+        let tolerated = self.accept == Strictness::Archive && key != "size";
         if in_field != number && in_field != 0 && !tolerated {
             return Err(self.problem("a record contradicts its field"));
         }
@@ -306,7 +306,7 @@ impl<R: Read> Reader<R> {
     fn octal(&self, name: &'static str, field: &[u8]) -> Result<u64, ReadError> {
         let refuse = || ReadError::Number { offset: self.start, field: name, value: lossy(field) };
         if field[0] & 0x80 != 0 {
-            let binary = (self.accept == Accept::Archive).then(|| base_256(field)).flatten();
+            let binary = (self.accept == Strictness::Archive).then(|| base_256(field)).flatten();
             return binary.ok_or_else(refuse);
         }
         let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
@@ -326,7 +326,7 @@ impl<R: Read> Reader<R> {
         }
         let posix = &block[257..265] == b"ustar\x0000";
         // Old archives have no magic, or one of their own.
-        if posix || self.accept == Accept::Archive {
+        if posix || self.accept == Strictness::Archive {
             return Ok(());
         }
         Err(self.problem("not a POSIX tar header"))
@@ -378,9 +378,9 @@ impl<R: Read> Reader<R> {
         // These change what the entry holds, in ways this reader does not carry over.
         let decisive = key.starts_with("SCHILY.xattr");
         let accepted = match self.accept {
-            Accept::Canonical => known,
-            Accept::Layer => known || harmless,
-            Accept::Archive => !decisive || self.is_foreign,
+            Strictness::Canonical => known,
+            Strictness::Layer => known || harmless,
+            Strictness::Archive => !decisive || self.is_foreign,
         };
         if !accepted {
             return Err(ReadError::Record { offset: self.start, key: key.to_owned() });
@@ -454,7 +454,7 @@ impl<R: Read> Reader<R> {
             }
             // Behind an archive of people may stand anything: no tar looks at it.
             let dirty = self.has_rules() && buffer[..read].iter().any(|byte| *byte != 0);
-            if self.accept == Accept::Canonical || dirty {
+            if self.accept == Strictness::Canonical || dirty {
                 return Err(ReadError::TrailingBytes);
             }
         }

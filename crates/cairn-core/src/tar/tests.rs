@@ -79,7 +79,7 @@ fn archive(entries: &[Raw]) -> Vec<u8> {
 }
 
 /// Reads everything, contents too.
-fn read(bytes: &[u8], accept: Accept) -> Result<Vec<(Entry, Vec<u8>)>, ReadError> {
+fn read(bytes: &[u8], accept: Strictness) -> Result<Vec<(Entry, Vec<u8>)>, ReadError> {
     let mut reader = Reader::new(bytes, accept);
     let mut entries = Vec::new();
     while let Some(entry) = reader.next_entry()? {
@@ -90,7 +90,7 @@ fn read(bytes: &[u8], accept: Accept) -> Result<Vec<(Entry, Vec<u8>)>, ReadError
     Ok(entries)
 }
 
-fn refusal(bytes: &[u8], accept: Accept) -> String {
+fn refusal(bytes: &[u8], accept: Strictness) -> String {
     match read(bytes, accept) {
         Ok(entries) => format!("accepted as {entries:?}"),
         Err(error) => error.to_string(),
@@ -111,7 +111,7 @@ fn the_hand_made_headers_are_canonical_when_nothing_is_wrong_with_them() {
         pax(&[&format!("path={long}")]).patch(0, format!("PaxHeaders.0/{}", &long[..87]).as_bytes()),
         file(&long, "x"),
     ];
-    let entries = read(&archive(&good), Accept::Canonical).expect("nothing is wrong");
+    let entries = read(&archive(&good), Strictness::Canonical).expect("nothing is wrong");
     assert_eq!(entries.len(), 8);
     assert_eq!(entries[1].1, b"text");
     assert_eq!(entries[7].0.path, long.as_bytes());
@@ -189,7 +189,7 @@ fn layers_made_to_hurt_are_refused() {
         ("no magic", vec![file("x", "").patch(257, &[0; 8])], "not a POSIX tar header"),
     ];
     for (what, entries, expected) in &cases {
-        for accept in [Accept::Layer, Accept::Canonical] {
+        for accept in [Strictness::Layer, Strictness::Canonical] {
             let got = refusal(&archive(entries), accept);
             assert!(got.contains(expected), "{what}, {accept:?}: {got}");
         }
@@ -215,7 +215,7 @@ fn malformed_records_are_refused() {
     ];
     for case in cases {
         let records = Raw { kind: b'x', ..file("PaxHeaders.0/x", case) };
-        let got = refusal(&archive(&[records, file("x", "")]), Accept::Layer);
+        let got = refusal(&archive(&[records, file("x", "")]), Strictness::Layer);
         let refused = ["malformed", "records without an entry"].iter().any(|r| got.contains(r));
         assert!(refused || case.is_empty() || case == "9 path=a\n", "{case:?}: {got}");
     }
@@ -224,9 +224,9 @@ fn malformed_records_are_refused() {
 #[test]
 fn a_layer_that_ends_too_early_or_too_late_is_refused() {
     let whole = archive(&[raw(b'5', "a/"), file("a/f", "text")]);
-    assert_eq!(read(&whole, Accept::Canonical).expect("nothing is wrong").len(), 2);
+    assert_eq!(read(&whole, Strictness::Canonical).expect("nothing is wrong").len(), 2);
     for length in 0..whole.len() {
-        let got = refusal(&whole[..length], Accept::Canonical);
+        let got = refusal(&whole[..length], Strictness::Canonical);
         assert!(got.contains("ends at byte") || got.contains("end of file"), "{length}: {got}");
     }
     let cases: [(Vec<u8>, &str); 3] = [
@@ -235,7 +235,7 @@ fn a_layer_that_ends_too_early_or_too_late_is_refused() {
         ([&whole[..whole.len() - 512], &file("b", "").bytes(), &[0; 1024]].concat(), "single block"),
     ];
     for (bytes, expected) in cases {
-        for accept in [Accept::Canonical, Accept::Layer] {
+        for accept in [Strictness::Canonical, Strictness::Layer] {
             let got = refusal(&bytes, accept);
             assert!(got.contains(expected), "{got}");
         }
@@ -243,15 +243,15 @@ fn a_layer_that_ends_too_early_or_too_late_is_refused() {
     // No tar looks behind the end of an archive, or misses its end marker.
     let tail = [whole.as_slice(), b"x"].concat();
     for bytes in [tail.as_slice(), &whole[..whole.len() - 1024], &whole[..whole.len() - 512]] {
-        assert_eq!(read(bytes, Accept::Archive).expect("an archive of people").len(), 2);
+        assert_eq!(read(bytes, Strictness::Archive).expect("an archive of people").len(), 2);
     }
-    assert!(refusal(&whole[..whole.len() - 1025], Accept::Archive).contains("ends at byte"));
+    assert!(refusal(&whole[..whole.len() - 1025], Strictness::Archive).contains("ends at byte"));
     let padded = [whole.as_slice(), &[0; 8192]].concat();
-    assert!(refusal(&padded, Accept::Canonical).contains("data after"));
-    assert_eq!(read(&padded, Accept::Layer).expect("tar pads to 10240").len(), 2);
+    assert!(refusal(&padded, Strictness::Canonical).contains("data after"));
+    assert_eq!(read(&padded, Strictness::Layer).expect("tar pads to 10240").len(), 2);
     let mut dirty = whole.clone();
     dirty[512 + 512 + 4] = 1;
-    assert!(refusal(&dirty, Accept::Layer).contains("padding"));
+    assert!(refusal(&dirty, Strictness::Layer).contains("padding"));
 }
 
 #[test]
@@ -274,8 +274,8 @@ fn a_canonical_layer_has_one_spelling() {
     ];
     for (entries, expected) in cases {
         let bytes = archive(entries);
-        assert!(read(&bytes, Accept::Layer).is_ok(), "{}", refusal(&bytes, Accept::Layer));
-        let got = refusal(&bytes, Accept::Canonical);
+        assert!(read(&bytes, Strictness::Layer).is_ok(), "{}", refusal(&bytes, Strictness::Layer));
+        let got = refusal(&bytes, Strictness::Canonical);
         assert!(got.contains(expected), "{got}");
     }
 }
@@ -290,15 +290,15 @@ fn a_sparse_file_is_read_with_its_holes() {
     let cases = [(map("10,1,999,1"), "ab".to_owned()), ([head("1000").as_slice(), &version].concat(), runs)];
     for (records, data) in &cases {
         let bytes = archive(&[pax(records), file("GNUSparseFile.7/f", data), file("next", "x")]);
-        let got = read(&bytes, Accept::Archive).expect("GNU tar writes it");
+        let got = read(&bytes, Strictness::Archive).expect("GNU tar writes it");
         assert_eq!((got[0].0.path.as_slice(), got[0].1.len()), (b"f".as_slice(), 1000));
         assert_eq!((got[0].1[10], got[0].1[999], got[0].1[500]), (b'a', b'b', 0));
         assert_eq!(got[1].1, b"x");
-        assert!(refusal(&bytes, Accept::Layer).contains("GNU.sparse"));
+        assert!(refusal(&bytes, Strictness::Layer).contains("GNU.sparse"));
     }
     for bad in ["10,1", "10,1,5,1", "10,1,1000,1", "10,x,999,1", "10,18446744073709551615,999,1"] {
         let bytes = archive(&[pax(&map(bad)), file("f", "ab")]);
-        assert!(refusal(&bytes, Accept::Archive).contains("sparse"), "{bad}");
+        assert!(refusal(&bytes, Strictness::Archive).contains("sparse"), "{bad}");
     }
 }
 
@@ -317,22 +317,22 @@ fn archives_of_people_are_understood() {
         big_id,
         link(b'1', "./g", "./no/parents/f"),
     ];
-    let got = read(&archive(&entries), Accept::Archive).expect("all of it is usual");
+    let got = read(&archive(&entries), Strictness::Archive).expect("all of it is usual");
     let paths: Vec<_> = got.iter().map(|(e, _)| String::from_utf8_lossy(&e.path)).collect();
     assert_eq!(paths, ["d", &format!("d/{long}"), "no/parents/f", "g"]);
     assert_eq!((got[1].1.as_slice(), got[2].0.uid), (b"data".as_slice(), 0x20_0000));
     // What is written where is for whoever unpacks it to decide.
     let names = ["a/b/c", "a/b", "/a/b", "a/x/../b", "./a//b"].map(|name| file(name, "x"));
-    let got = read(&archive(&names), Accept::Archive).expect("other tars take them, too");
+    let got = read(&archive(&names), Strictness::Archive).expect("other tars take them, too");
     let paths: Vec<_> = got.iter().map(|(e, _)| String::from_utf8_lossy(&e.path)).collect();
     assert_eq!(paths, ["a/b/c", "a/b", "a/b", "a/b", "a/b"]);
-    assert!(refusal(&archive(&[file("a/../../b", "x")]), Accept::Archive).contains("leads out"));
+    assert!(refusal(&archive(&[file("a/../../b", "x")]), Strictness::Archive).contains("leads out"));
     let hidden = archive(&[pax(&["size=0"]), file("x", "hidden")]);
-    assert!(refusal(&hidden, Accept::Archive).contains("contradicts"));
+    assert!(refusal(&hidden, Strictness::Archive).contains("contradicts"));
     let old = raw(0, "old/");
-    assert_eq!(read(&archive(&[old]), Accept::Archive).expect("as in 1979")[0].0.kind, Kind::Dir);
+    assert_eq!(read(&archive(&[old]), Strictness::Archive).expect("as in 1979")[0].0.kind, Kind::Dir);
     let xattr = [pax(&["SCHILY.xattr.user.a=b"]), file("x", "")];
-    assert!(refusal(&archive(&xattr), Accept::Archive).contains("SCHILY"));
+    assert!(refusal(&archive(&xattr), Strictness::Archive).contains("SCHILY"));
 }
 
 #[test]
@@ -458,7 +458,7 @@ mod round_trip {
         #[test]
         fn what_is_written_is_read_back(entries in tree()) {
             let bytes = write(&entries);
-            for accept in [Accept::Canonical, Accept::Layer] {
+            for accept in [Strictness::Canonical, Strictness::Layer] {
                 let got = read(&bytes, accept).expect("the writer wrote it");
                 let same = got.iter().map(|(entry, _)| entry).eq(&entries);
                 prop_assert!(same, "{got:?}");
@@ -471,9 +471,9 @@ mod round_trip {
             entries in tree(), at in any::<prop::sample::Index>(), bit in 0..8,
         ) {
             let mut bytes = write(&entries);
-            let whole = read(&bytes, Accept::Canonical).expect("the writer wrote it");
+            let whole = read(&bytes, Strictness::Canonical).expect("the writer wrote it");
             *at.get_mut(&mut bytes) ^= 1u8 << bit;
-            if let Ok(changed) = read(&bytes, Accept::Canonical) {
+            if let Ok(changed) = read(&bytes, Strictness::Canonical) {
                 prop_assert_ne!(changed, whole);
             }
         }
@@ -487,7 +487,7 @@ mod round_trip {
             for (at, byte) in changes {
                 *at.get_mut(&mut bytes) = byte;
             }
-            for accept in [Accept::Canonical, Accept::Layer, Accept::Archive] {
+            for accept in [Strictness::Canonical, Strictness::Layer, Strictness::Archive] {
                 if let Ok(entries) = read(&bytes, accept) {
                     prop_assert!(entries.len() <= bytes.len() / 512);
                 }

@@ -8,7 +8,7 @@ use cairn_build::Engine;
 use cairn_build::reproduce::read_image;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::tar::{Accept, Entry, Kind, Reader};
+use cairn_core::tar::{Entry, Kind, Reader, Strictness};
 use cairn_core::text::count;
 use cairn_core::tree::{Package, RECIPE};
 use std::io::BufReader;
@@ -30,7 +30,7 @@ pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Fi
     let mut seen = Seen { definition: &package.recipe.text, ..Seen::default() };
     for layer in &image.layers {
         let file = engine.store.open_blob(&layer.digest).map_err(doing("read the store"))?;
-        let mut layer = Reader::new(BufReader::new(file), Accept::Layer);
+        let mut layer = Reader::new(BufReader::new(file), Strictness::Layer);
         while let Some(entry) = layer.next_entry().map_err(|e| damaged(e.to_string()))? {
             seen.entry(&entry);
         }

@@ -6,7 +6,7 @@ use cairn_core::tree::{Name, PACKAGE_NAMES};
 use super::Stage;
 use crate::is_in;
 use crate::line::Line;
-use crate::package_manager::{self, Request};
+use crate::package_manager::{self, Operation};
 use crate::package_names::Match;
 use crate::shell::{Command, Token};
 
@@ -42,13 +42,13 @@ impl Stage<'_, '_> {
     pub(super) fn translate_installs(&mut self, line: &Line) {
         let mut unwanted = Vec::new();
         for command in &line.commands {
-            unwanted.push(match Request::of(command) {
-                Some(Request::Install(words)) => self.install(line, command, &words),
-                Some(Request::Remove(words)) => {
+            unwanted.push(match Operation::of(command) {
+                Some(Operation::Install(words)) => self.install(line, command, &words),
+                Some(Operation::Remove(words)) => {
                     self.warn_of_removal(line, &words);
                     true
                 }
-                Some(Request::Housekeeping) => true,
+                Some(Operation::Housekeeping) => true,
                 None => {
                     self.is_on("pallet/rust-dev") && adds_installed_rust_component(command)
                         || self.has("core/python") && adds_existing_python_link(command)

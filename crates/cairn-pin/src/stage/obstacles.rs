@@ -7,7 +7,7 @@ use cairn_core::url::is_url;
 use super::Stage;
 use crate::line::{Line, range, words};
 use crate::original::Family;
-use crate::package_manager::{Request, is_own_path};
+use crate::package_manager::{Operation, is_own_path};
 use crate::shell::Command;
 use crate::{is_in, pallets};
 
@@ -87,7 +87,7 @@ impl Stage<'_, '_> {
         }
         for command in &line.commands {
             let is_translated = self.outcome.edits.covers(&command.range);
-            if is_translated || self.is_on_pallet() && Request::of(command).is_some() {
+            if is_translated || self.is_on_pallet() && Operation::of(command).is_some() {
                 continue;
             }
             let text = &self.document.text[command.range.clone()];

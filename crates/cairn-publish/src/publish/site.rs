@@ -1,6 +1,6 @@
 //! What all pages say about the tree as a whole.
 
-use super::Request;
+use super::Publication;
 use crate::catalogue::{Site, Team};
 use crate::directory::{Directory, Error};
 use crate::repository::Repository;
@@ -16,7 +16,7 @@ use cairn_trust::directory::{Trust, root_file};
 use cairn_trust::envelope::MAX_FILE;
 use std::path::Path;
 
-pub fn describe(request: &Request<'_>, repository: Option<&Repository>) -> Result<Site> {
+pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> Result<Site> {
     let judge = request.gate.judge().ok();
     let mut team = team(request.root)?;
     // An address for SSH is of no use to visitors.

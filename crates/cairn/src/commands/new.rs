@@ -5,7 +5,7 @@ use crate::output::Output;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{RECIPE, TEST};
 use cairn_packaging::Packager;
-use cairn_packaging::new::{self, Request, locked, write};
+use cairn_packaging::new::{self, NewPackage, locked, write};
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
 use serde_json::json;
@@ -33,7 +33,7 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
         output.note(&format!("{}: {} files\nNext: {next}", args.source, list.count));
         return Ok(());
     }
-    let request = Request { name: &args.name, source: &args.source, url: args.url.as_deref() };
+    let request = NewPackage { name: &args.name, source: &args.source, url: args.url.as_deref() };
     let archive = new::archive(&context, &request)?;
     let (looked, version) = new::draft(&context, &name, &archive, &dir)?;
     show_files();

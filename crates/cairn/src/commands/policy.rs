@@ -48,7 +48,7 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
         }
         PolicyCommand::Export { dir, mirrors, digests_only, site } => {
             let verifier = workspace.verifier(&site.options(), &[], Purpose::Check, false)?;
-            let request = export::Request {
+            let request = export::ExportOptions {
                 mirrors: &[mirrors.clone(), export::mirrors(&verifier.gate, verifier.publisher_places())]
                     .concat(),
                 digests_only: *digests_only,

@@ -9,7 +9,7 @@ use cairn_core::tree::Name;
 use cairn_publish::evidence;
 use cairn_publish::outgoing::Selection;
 use cairn_publish::publish::Summary;
-use cairn_publish::publish::{self, Request};
+use cairn_publish::publish::{self, Publication};
 use cairn_publish::receipt::Receipt;
 use cairn_publish::repository::Repository;
 use cairn_trust::destination;
@@ -32,7 +32,7 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
     }
     let names: Vec<Name> = selection.outgoing.iter().map(|one| one.record().name.clone()).collect();
     let described: Vec<Name> = gate.subjects().iter().map(|subject| subject.name.clone()).collect();
-    let request = Request {
+    let request = Publication {
         root: workspace.root()?,
         tree: workspace.tree()?,
         store: workspace.store()?,

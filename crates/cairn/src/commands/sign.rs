@@ -87,7 +87,7 @@ fn with_session(
         let event = json!({"event": "signed", "package": subject.name, "kind": kind, "person": person.id});
         output.result(&format!("{} {kind} {}", subject.name, person.id), event);
         let package = &tree.packages[&subject.name];
-        for file in near_miss::litter(package) {
+        for file in near_miss::stray_files(package) {
             output.warn(&format!(
                 "{} is part of what you signed; if others lack it, remove it and sign again",
                 package.path_of(file)

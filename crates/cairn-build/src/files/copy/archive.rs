@@ -62,7 +62,7 @@ fn unpack_tar(copy: &Copy<'_>, bytes: Box<dyn Read + '_>, name: &str, to: &mut U
     let dest = to.make_directories(copy.dest.as_bytes(), copy.owner.unwrap_or((0, 0)))?;
     let bad = |error: tar::ReadError| Error::Archive(name.to_owned(), error.to_string());
     let id = |id: u64| u32::try_from(id).expect("the reader admits only 32-bit ids");
-    let mut reader = tar::Reader::new(bytes, tar::Accept::Archive);
+    let mut reader = tar::Reader::new(bytes, tar::Strictness::Archive);
     // The directory of the last entry: the next one mostly lies there, too.
     let mut last: Option<(Vec<u8>, Inner)> = None;
     while let Some(entry) = reader.next_entry().map_err(bad)? {
