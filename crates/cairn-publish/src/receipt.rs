@@ -119,8 +119,9 @@ fn images(gate: &Gate) -> String {
 fn evidence(gate: &Gate) -> String {
     let Ok(judge) = gate.judge() else { return String::new() };
     let snapshot = judge.snapshot().ok();
-    let mut text =
-        format!("{} {:?} {:?}\n", judge.trust.known.digest, snapshot.map(|one| one.number), judge.named);
+    // Stored receipts hash the objections in this very form.
+    let named: Vec<_> = judge.named.iter().map(|objection| objection.written()).collect();
+    let mut text = format!("{} {:?} {:?}\n", judge.trust.known.digest, snapshot.map(|one| one.number), named);
     for entry in snapshot.iter().flat_map(|snapshot| &snapshot.entries) {
         let (Ok(name), Ok(platform)) = (entry.name.parse(), entry.platform.parse()) else { continue };
         let verdict = gate.on(platform).verdict_on(&name, entry.image);

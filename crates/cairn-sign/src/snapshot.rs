@@ -12,20 +12,20 @@ use cairn_trust::expiry;
 use cairn_trust::freshness::{self, Candidate};
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::{self, Judge};
-use cairn_trust::quorum::{CLOCK_SLACK, Question, open};
-use cairn_trust::statement::{Entry, ObjectionRef, Snapshot};
+use cairn_trust::quorum::{CLOCK_SLACK, Dissent, Question, open};
+use cairn_trust::statement::{Entry, Objection, Snapshot};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Content {
     pub entries: Vec<Entry>,
-    pub objections: Vec<ObjectionRef>,
+    pub objections: Vec<Objection>,
     /// Recorded images that it does not list, each with the reason.
     pub left_out: Vec<String>,
 }
 
 impl Content {
     /// `named` are the objections and withdrawals to carry on, as far as they are still open.
-    pub fn of(gate: &Gate, named: &[ObjectionRef]) -> Result<Content> {
+    pub fn of(gate: &Gate, named: &[Objection]) -> Result<Content> {
         let judge = gate.judge()?;
         Content::holding(gate, judge, named, &hold::lagging(gate, judge)?)
     }
@@ -34,7 +34,7 @@ impl Content {
     pub(crate) fn holding(
         gate: &Gate,
         judge: &Judge,
-        named: &[ObjectionRef],
+        named: &[Objection],
         held: &[Platform],
     ) -> Result<Content> {
         let is_held = |platform: &str| held.iter().any(|one| one.as_str() == platform);
@@ -45,9 +45,10 @@ impl Content {
         let moving = recorded.iter().filter(|question| !is_held(&question.platform)).cloned();
         let (mut entries, mut left_out) = (Vec::new(), Vec::new());
         for question in released.filter(|question| is_held(&question.platform)).chain(moving) {
-            let withdrawal = named.iter().find(|one| one.withdrawn_image() == Some(question.image));
+            let withdrawal = named.iter().find_map(|one| one.reason_to_withdraw(question.image));
+            let withdrawal = withdrawal.map(|reason| format!("withdrawn: {reason}"));
             let disputes = judge.disputed(&question).map_err(unreadable(&question))?;
-            match withdrawal.map(|one| &one.person).or(disputes.first().map(|(_, why)| why)) {
+            match withdrawal.as_ref().or(disputes.first().map(|(_, why)| why)) {
                 Some(why) => left_out.push(format!("{}: left out: {why}", question.name)),
                 None => entries.push(judge::entry(&question)),
             }
@@ -101,7 +102,7 @@ fn unreadable(question: &Question) -> impl FnOnce(DirectoryError) -> Failure {
 }
 
 /// Every withdrawal, and every objection that is not known to be settled.
-fn objections(judge: &Judge, named: &[ObjectionRef], recorded: Vec<Question>) -> Result<Vec<ObjectionRef>> {
+fn objections(judge: &Judge, named: &[Objection], recorded: Vec<Question>) -> Result<Vec<Objection>> {
     let trust = &judge.trust;
     // An objection to the version before must outlive its file, too.
     let before = judge.recent.iter().flat_map(|one| questions(&one.snapshot, judge));
@@ -115,22 +116,24 @@ fn objections(judge: &Judge, named: &[ObjectionRef], recorded: Vec<Question>) ->
     }
     let counted: BTreeSet<_> =
         asked.values().map(|question| (question.definition, &question.platform)).collect();
-    let uncounted = named.iter().filter(|one| !counted.contains(&(one.definition, &one.platform)));
-    let mut all: BTreeSet<ObjectionRef> =
-        uncounted.filter(|one| trust.people.may_object(&one.person, &one.statement)).cloned().collect();
+    let is_uncounted_dissent = |one: &&Objection| match one {
+        Objection::Dissent { definition, platform, person, statement } => {
+            !counted.contains(&(*definition, platform)) && trust.people.may_object(person, statement)
+        }
+        _ => false,
+    };
+    let mut all: BTreeSet<Objection> = named.iter().filter(is_uncounted_dissent).cloned().collect();
     for question in asked.values() {
         let found = trust.signatures(&question.name, &question.definition).map_err(unreadable(question))?;
-        let tie = ObjectionRef::disputing(&judge::entry(question));
-        for one in open(question, &found.signed, trust.rules()) {
-            all.extend([
-                ObjectionRef { person: one.person, statement: one.statement, ..tie.clone() },
-                tie.clone(),
-            ]);
+        let Question { definition, image, ref platform, .. } = *question;
+        for Dissent { person, statement, .. } in open(question, &found.signed, trust.rules()) {
+            all.insert(Objection::Dissent { definition, platform: platform.clone(), person, statement });
+            all.insert(Objection::DisputedImage { definition, platform: platform.clone(), image });
         }
     }
-    let disputed: BTreeSet<Digest> = all.iter().map(|one| one.definition).collect();
+    let disputed: BTreeSet<Digest> = all.iter().map(Objection::definition).collect();
     let is_open_tie =
-        |one: &ObjectionRef| one.disputed_image().is_some() && disputed.contains(&one.definition);
+        |one: &Objection| one.disputed_image().is_some() && disputed.contains(&one.definition());
     all.extend(named.iter().filter(|one| one.withdrawn_image().is_some() || is_open_tie(one)).cloned());
     Ok(all.into_iter().collect())
 }

@@ -4,7 +4,7 @@ use crate::directory::{Evidence, Trust};
 use crate::freshness::{self, Stale};
 use crate::inputs;
 use crate::roots::SeenSnapshot;
-use crate::statement::{Entry, ObjectionRef, Snapshot};
+use crate::statement::{Entry, Objection, Snapshot};
 use cairn_core::parallel;
 use cairn_core::tree::Name;
 
@@ -53,9 +53,9 @@ pub(crate) fn drops(
     platform: &str,
 ) -> bool {
     let Some(entry) = listed(before, name, platform) else { return false };
-    let is_about_it = |objection: &ObjectionRef| {
-        objection.definition == entry.definition
-            || inputs::package_of(evidence, &objection.definition).as_ref() == Some(name)
+    let is_about_it = |objection: &Objection| {
+        objection.definition() == entry.definition
+            || inputs::package_of(evidence, &objection.definition()).as_ref() == Some(name)
     };
     listed(after, name, platform).is_none()
         && !after.objections.iter().any(|one| one.disputed_image() == Some(entry.image))

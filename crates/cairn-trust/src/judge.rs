@@ -24,7 +24,7 @@ use crate::people::KeyKind;
 use crate::policy::Policy;
 use crate::quorum::{self, Question, Reason, Rules, Signed, Tally, Vote};
 use crate::roots::{self, SeenSnapshot, Unaccepted};
-use crate::statement::{Entry, ObjectionRef, Snapshot, Statement};
+use crate::statement::{Entry, Objection, Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
 use crate::withdrawals::{self, Standing};
 use bad_news::BadNews;
@@ -48,7 +48,7 @@ pub struct Judge {
     /// The snapshot that was seen, if none is in force.
     remembered: Option<Snapshot>,
     /// The objections that recent snapshots name, which stand even if their files are gone, and all withdrawals.
-    pub named: Vec<ObjectionRef>,
+    pub named: Vec<Objection>,
     /// The withdrawals that stand as statements of their own.
     pub withdrawals: Vec<Standing>,
     pub(crate) memory: Option<Memory>,
@@ -71,7 +71,7 @@ impl Judge {
             Ok(recent) => (freshness::in_force(&trust, &recent, seen, now), recent),
             Err(unreadable) => (Err(unreadable), Vec::new()),
         };
-        let named: BTreeSet<ObjectionRef> =
+        let named: BTreeSet<Objection> =
             recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
         let mut named = Vec::from_iter(named);
         let withdrawals = withdrawals::standing(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
@@ -102,9 +102,9 @@ impl Judge {
         Ok(Judge { memory: self.memory.clone(), ..judge })
     }
 
-    /// The withdrawal of this image itself, if one stands.
-    pub fn withdrawal(&self, image: Digest) -> Option<&ObjectionRef> {
-        self.named.iter().find(|named| named.withdrawn_image() == Some(image))
+    /// The reason for the withdrawal of this image itself, if one stands.
+    pub fn withdrawal(&self, image: Digest) -> Option<&str> {
+        self.named.iter().find_map(|named| named.reason_to_withdraw(image))
     }
 
     pub(crate) fn bad_news(&self) -> Result<&BadNews, DirectoryError> {
@@ -186,8 +186,8 @@ impl Judge {
 
     /// One maintainer's signature is enough to withdraw an image.
     fn check_withdrawals(&self, question: &Question, verdict: &mut Verdict) {
-        if let Some(named) = self.withdrawal(question.image) {
-            return verdict.lower(Status::Withdrawn, &named.person);
+        if let Some(reason) = self.withdrawal(question.image) {
+            return verdict.lower(Status::Withdrawn, format!("withdrawn: {reason}"));
         }
         let Some(complete) = self.last_complete() else { return };
         let mut pending =

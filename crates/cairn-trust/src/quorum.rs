@@ -26,11 +26,11 @@
 mod count;
 mod objections;
 
-pub use objections::{Objection, Said};
+pub use objections::{Dissent, Said};
 
 use crate::people::People;
 use crate::policy::Policy;
-use crate::statement::{Entry, ObjectionRef, Reproduction, Statement};
+use crate::statement::{Entry, Objection, Reproduction, Statement};
 use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
@@ -69,7 +69,7 @@ pub struct Question {
     pub now: i64,
     /// The objections that the newest snapshot names, whatever they are about. One whose file
     /// is gone goes on.
-    pub named: Vec<ObjectionRef>,
+    pub named: Vec<Objection>,
 }
 
 impl Question {
@@ -204,13 +204,13 @@ pub fn shortfall(question: &Question, signed: &[Signed], rules: Rules<'_>) -> (V
 
 /// Everything that stands against the image in question, settled or not: what roots read
 /// before they settle. Sorted by person. Pure.
-pub fn objections(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Objection> {
+pub fn objections(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Dissent> {
     count::all(question, signed, rules).objections.raised().cloned().collect()
 }
 
 /// The objections that too few roots have settled for this image: what a snapshot names.
 /// Pure.
-pub fn open(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Objection> {
+pub fn open(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Dissent> {
     let count = count::all(question, signed, rules);
     count.objections.open(question.image, rules).cloned().collect()
 }

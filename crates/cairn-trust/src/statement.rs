@@ -18,11 +18,13 @@
 //! member that is missing, unknown (only `optional` may hold others) or of another type, and every
 //! document longer than [`MAX_BYTES`] ([`MAX_SNAPSHOT_BYTES`] for a snapshot).
 
+mod objection;
 mod read;
 mod write;
 
 use cairn_core::digest::Digest;
 
+pub use objection::{Objection, ObjectionRef};
 pub use read::{StatementError, parse};
 
 /// The longest statement in bytes.
@@ -205,54 +207,7 @@ pub struct Snapshot {
     pub entries: Vec<Entry>,
     /// Every objection that was open then: it goes on when its file is gone. Sorted, no two
     /// alike. A snapshot without any is written as it was before there was this member.
-    pub objections: Vec<ObjectionRef>,
-}
-
-/// An objection as a [`Snapshot`] names it.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ObjectionRef {
-    /// What was built.
-    pub definition: Digest,
-    /// For which platform.
-    pub platform: String,
-    /// Who objected.
-    pub person: String,
-    /// The digest of the bytes that were signed.
-    pub statement: Digest,
-}
-
-/// In `person`, this marks a withdrawal: the reason follows, and `statement` is the image. Nobody can have
-/// such a name, so verifiers that predate withdrawals still read the snapshot.
-const WITHDRAWN: &str = "withdrawn: ";
-
-/// As `person`, this says that `statement` is the image which the objections to that definition are about.
-const DISPUTED: &str = "disputed image";
-
-impl ObjectionRef {
-    /// Ties the objections to a definition to their image.
-    pub fn disputing(entry: &Entry) -> ObjectionRef {
-        ObjectionRef { person: DISPUTED.to_owned(), ..ObjectionRef::withdrawing(entry, "") }
-    }
-
-    /// The image, if this is such a tie.
-    pub fn disputed_image(&self) -> Option<Digest> {
-        (self.person == DISPUTED).then_some(self.statement)
-    }
-
-    /// The maintainers' objection to an image.
-    pub fn withdrawing(entry: &Entry, reason: &str) -> ObjectionRef {
-        ObjectionRef {
-            definition: entry.definition,
-            platform: entry.platform.clone(),
-            person: format!("{WITHDRAWN}{reason}"),
-            statement: entry.image,
-        }
-    }
-
-    /// The image, if this is a withdrawal.
-    pub fn withdrawn_image(&self) -> Option<Digest> {
-        self.person.starts_with(WITHDRAWN).then_some(self.statement)
-    }
+    pub objections: Vec<Objection>,
 }
 
 /// One image in a [`Snapshot`].

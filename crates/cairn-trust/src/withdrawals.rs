@@ -3,7 +3,7 @@
 
 use crate::people::Role;
 use crate::quorum::{Rules, Signed};
-use crate::statement::{ObjectionRef, Statement};
+use crate::statement::{Objection, Statement};
 use cairn_core::digest::Digest;
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ pub struct Standing {
     /// The digest of the bytes that were signed.
     pub statement: Digest,
     /// The form in which snapshots repeat it.
-    pub named: ObjectionRef,
+    pub named: Objection,
 }
 
 /// The withdrawals that stand, given every good signature in `signatures/withdrawals`. Pure.
@@ -28,7 +28,7 @@ pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
             {
                 all.push(Standing {
                     statement: one.digest,
-                    named: ObjectionRef::withdrawing(entry, &said.reason),
+                    named: Objection::withdrawal(entry, &said.reason),
                 });
             }
         }
@@ -39,7 +39,7 @@ pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
 }
 
 /// Adds a withdrawal to a snapshot's objections, unless they withdraw its image already.
-pub fn add(named: &mut Vec<ObjectionRef>, withdrawal: ObjectionRef) {
+pub fn add(named: &mut Vec<Objection>, withdrawal: Objection) {
     if !named.iter().any(|one| one.withdrawn_image() == withdrawal.withdrawn_image()) {
         named.push(withdrawal);
     }

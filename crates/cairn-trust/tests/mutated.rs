@@ -14,7 +14,7 @@ mod support;
 use bodies::Signature;
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Config, Layer};
-use cairn_trust::statement::{Entry, ObjectionRef, Root, Snapshot, Statement};
+use cairn_trust::statement::{Entry, Objection, Root, Snapshot, Statement};
 use seeds::{Numbers, files};
 use support::{NOW, dispute, opinion, said, settle, vote};
 
@@ -91,7 +91,7 @@ fn snapshot() -> Statement {
         image: Digest::of(b"image"),
     };
     let entries = vec![entry("core/xz"), entry("core/zlib")];
-    let objections = vec![ObjectionRef {
+    let objections = vec![Objection::Dissent {
         definition: Digest::of(b"definition"),
         platform: "linux/amd64".into(),
         person: "dan".into(),

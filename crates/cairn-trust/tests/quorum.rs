@@ -6,7 +6,7 @@ mod support;
 use cairn_core::digest::Digest;
 use cairn_core::layout::tag;
 use cairn_trust::people::{People, Person};
-use cairn_trust::quorum::{Ignored, Objection, Rules, Signed, decide, objections};
+use cairn_trust::quorum::{Dissent, Ignored, Rules, Signed, decide, objections};
 use cairn_trust::statement::{Host, Opinion, Reproducer, Reproduction, Statement};
 use support::*;
 
@@ -105,7 +105,7 @@ fn roots_are_shown_what_they_settle() {
     let policy = policy(TWO, &people);
     let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
     let raised = objections(&question(), &all, rules);
-    let names: Vec<String> = raised.iter().map(Objection::name).collect();
+    let names: Vec<String> = raised.iter().map(Dissent::name).collect();
     assert_eq!(names, [format!("p3 {}", all[1].digest), format!("p4 {}", all[2].digest)]);
     let shown: Vec<String> = raised.iter().map(ToString::to_string).collect();
     let other = Digest::of(b"other");

@@ -11,7 +11,7 @@ use cairn_trust::directory::TrustFiles;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::quorum::CLOCK_SLACK;
-use cairn_trust::statement::Statement;
+use cairn_trust::statement::{Objection, Statement};
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Value, value};
 
@@ -129,8 +129,12 @@ impl<'a> Keys<'a> {
                     kept.insert(signed.digest);
                 }
             } else if let Statement::Snapshot(snapshot) = &signed.statement {
-                let own = snapshot.objections.iter().filter(|named| named.person == self.person.id);
-                kept.extend(own.map(|named| named.statement));
+                kept.extend(snapshot.objections.iter().filter_map(|named| match named {
+                    Objection::Dissent { person, statement, .. } if *person == self.person.id => {
+                        Some(*statement)
+                    }
+                    _ => None,
+                }));
             }
         }
         Ok(kept)

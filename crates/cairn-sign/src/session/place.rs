@@ -8,7 +8,7 @@ use crate::signature_file::write;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
-use cairn_trust::quorum::{Objection, Signed, open};
+use cairn_trust::quorum::{Dissent, Signed, open};
 use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
@@ -33,7 +33,7 @@ impl Session<'_> {
             found.signed.iter().filter_map(|s| Some((s, objects(&s.statement, image)?))).collect();
         if let Some(got) = objects(statement, image) {
             let open = open(&subject.question(image, self.now), &found.signed, self.trust.rules());
-            let open: BTreeSet<String> = open.iter().map(Objection::name).collect();
+            let open: BTreeSet<String> = open.iter().map(Dissent::name).collect();
             let me = &self.signer.person.id;
             let same = |(signed, other): &&(&Signed, Digest)| {
                 let kinds = [&signed.statement, statement].map(|s| matches!(s, Statement::Dispute(_)));

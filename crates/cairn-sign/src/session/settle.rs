@@ -7,7 +7,7 @@ use super::Session;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::directory::signature_directory;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::{CLOCK_SLACK, Objection, Question, objections};
+use cairn_trust::quorum::{CLOCK_SLACK, Dissent, Question, objections};
 use cairn_trust::statement::{Settlement, Statement};
 use cairn_trust::subject::Subject;
 
@@ -42,7 +42,7 @@ impl Session<'_> {
         let found = self.trust.signatures(&name, &definition).map_err(doing("read signatures/"))?;
         let raised = objections(question, &found.signed, self.trust.rules());
         raised.iter().for_each(|objection| self.output.note(&format!("{name}: settles: {objection}")));
-        let mut settles: Vec<String> = raised.iter().map(Objection::name).collect();
+        let mut settles: Vec<String> = raised.iter().map(Dissent::name).collect();
         settles.sort();
         settles.dedup();
         // Clients remember the one that this replaces, and take the newer of the two.

@@ -11,7 +11,7 @@ use cairn_trust::inputs;
 use cairn_trust::judge::{Judge, entry};
 use cairn_trust::people::Role;
 use cairn_trust::quorum::{Question, decide};
-use cairn_trust::statement::{ObjectionRef, Snapshot, Statement};
+use cairn_trust::statement::{Objection, Snapshot, Statement};
 use cairn_trust::trust_state::TrustState;
 
 impl Session<'_> {
@@ -21,7 +21,7 @@ impl Session<'_> {
         self.sign_tree(&gate.judge()?.named, memory)
     }
 
-    pub(super) fn sign_tree(&mut self, named: &[ObjectionRef], memory: TrustState) -> Result<Snapshot> {
+    pub(super) fn sign_tree(&mut self, named: &[Objection], memory: TrustState) -> Result<Snapshot> {
         self.needs(Role::Maintainer)?;
         self.refuse_broken()?;
         // The votes of this very session count.
@@ -69,9 +69,11 @@ impl Session<'_> {
         self.restore_lost_files()?;
         content.left_out.iter().for_each(|why| self.output.note(why));
         let is_new =
-            |one: &&ObjectionRef| judge.last_complete().is_none_or(|last| !last.objections.contains(one));
-        for one in content.objections.iter().filter(is_new).filter(|one| one.withdrawn_image().is_some()) {
-            self.output.note(&format!("{} is {}", one.statement, one.person));
+            |one: &&Objection| judge.last_complete().is_none_or(|last| !last.objections.contains(one));
+        for one in content.objections.iter().filter(is_new) {
+            if let Objection::Withdrawal { image, reason, .. } = one {
+                self.output.note(&format!("{image} is withdrawn: {reason}"));
+            }
         }
         let is_open =
             |one: &&Candidate| takes_signatures(one.is_complete, self.now - one.snapshot.created, self.renew);

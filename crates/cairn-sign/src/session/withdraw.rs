@@ -7,7 +7,7 @@ use cairn_core::failure::{Result, doing};
 use cairn_core::platform::Platform;
 use cairn_trust::directory::WITHDRAWALS;
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Entry, ObjectionRef, Reinstatement, Snapshot, Statement, Withdrawal};
+use cairn_trust::statement::{Entry, Objection, Reinstatement, Snapshot, Statement, Withdrawal};
 use cairn_trust::trust_state::TrustState;
 use cairn_trust::withdrawals;
 use std::collections::{BTreeMap, BTreeSet};
@@ -49,9 +49,7 @@ impl Session<'_> {
     ) -> Result<Snapshot> {
         let (gate, judge) = (self.gate, self.gate.judge()?);
         let mut named = judge.named.clone();
-        entries
-            .iter()
-            .for_each(|entry| withdrawals::add(&mut named, ObjectionRef::withdrawing(entry, reason)));
+        entries.iter().for_each(|entry| withdrawals::add(&mut named, Objection::withdrawal(entry, reason)));
         if !hold::goes_beyond(gate, judge, &self.signer.person.id, entries) {
             return self.sign_tree(&named, memory);
         }
@@ -62,9 +60,8 @@ impl Session<'_> {
     fn reinstate(&mut self, images: Vec<Digest>, memory: TrustState) -> Result<Snapshot> {
         let judge = self.gate.judge()?;
         let is_meant =
-            |named: &ObjectionRef| named.withdrawn_image().is_some_and(|image| images.contains(&image));
-        let others: Vec<ObjectionRef> =
-            judge.named.iter().filter(|named| !is_meant(named)).cloned().collect();
+            |named: &Objection| named.withdrawn_image().is_some_and(|image| images.contains(&image));
+        let others: Vec<Objection> = judge.named.iter().filter(|named| !is_meant(named)).cloned().collect();
         let ends: BTreeSet<Digest> =
             judge.withdrawals.iter().filter(|one| is_meant(&one.named)).map(|one| one.statement).collect();
         if !ends.is_empty() {

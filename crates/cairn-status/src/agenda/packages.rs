@@ -114,7 +114,7 @@ impl Package<'_> {
         let released =
             Release::all(self.judge, self.subject).into_iter().map(|one| (one.definition, one.image));
         let withdrawn =
-            self.judge.named.iter().filter_map(|one| Some((one.definition, one.withdrawn_image()?)));
+            self.judge.named.iter().filter_map(|one| Some((one.definition(), one.withdrawn_image()?)));
         let pairs: Vec<(Digest, Digest)> = released.chain(withdrawn).collect();
         let disputes = self.judge.disputed(&self.question(image)).unwrap_or_default();
         let is_disputed_elsewhere = disputes.iter().any(|(question, _)| question.definition != definition);
@@ -195,7 +195,7 @@ impl Package<'_> {
 
     fn own_difference(&self, question: &Question, me: &str) -> Option<Need> {
         let (signed, rules) = (&self.found.signed, self.judge.trust.rules());
-        let has_mine = |objections: Vec<quorum::Objection>| objections.iter().any(|one| one.person == me);
+        let has_mine = |objections: Vec<quorum::Dissent>| objections.iter().any(|one| one.person == me);
         let (duty, text) = match has_mine(quorum::objections(question, signed, rules)) {
             false => (Duty::Dispute, "a dispute, because your build differs"),
             true if has_mine(quorum::open(question, signed, rules)) => return None,

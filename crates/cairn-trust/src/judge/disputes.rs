@@ -7,7 +7,7 @@ use crate::directory::{DirectoryError, signature_directory};
 use crate::history::{History, listed};
 use crate::inputs;
 use crate::quorum::{self, Question};
-use crate::statement::{Snapshot, Statement};
+use crate::statement::{Objection, Snapshot, Statement};
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
@@ -113,11 +113,17 @@ impl Judge {
                 add(said.expected, &said.platform, (said.definition, Some(name)), accusation);
             }
         }
-        for named in self.named.iter().filter(|named| named.withdrawn_image().is_none()) {
-            accused.insert(named.definition);
-            if let Some(image) = named.disputed_image() {
-                let name = inputs::package_of(&self.trust.evidence, &named.definition);
-                add(image, &named.platform, (named.definition, name), accusation);
+        for named in &self.named {
+            match named {
+                Objection::Dissent { definition, .. } => {
+                    accused.insert(*definition);
+                }
+                Objection::DisputedImage { definition, platform, image } => {
+                    accused.insert(*definition);
+                    let name = inputs::package_of(&self.trust.evidence, definition);
+                    add(*image, platform, (*definition, name), accusation);
+                }
+                Objection::Withdrawal { .. } => {}
             }
         }
         doubted.extend(&accused);

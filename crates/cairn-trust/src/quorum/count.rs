@@ -1,10 +1,10 @@
 //! Taking statements in one by one, then counting what was taken.
 
-use super::objections::{Objection, Objections, Said};
+use super::objections::{Dissent, Objections, Said};
 use super::{CLOCK_SLACK, Ignored, Question, Reason, Refusal, Rules, Signed, Tally, Verified, Vote};
 use crate::people::{Key, Person, Role};
 use crate::policy::Policy;
-use crate::statement::{Dispute, Reproducer, Reproduction, Statement};
+use crate::statement::{Dispute, Objection, Reproducer, Reproduction, Statement};
 use cairn_core::date::{self, DAY};
 use cairn_core::digest::Digest;
 use cairn_core::layout;
@@ -93,11 +93,12 @@ impl Count<'_> {
         let owner = |s: &Signed| Some(self.rules.people.owner(&s.fingerprint)?.0.id.as_str());
         let here: BTreeSet<_> = signed.iter().filter_map(|s| Some((owner(s)?, s.digest))).collect();
         for named in &self.question.named {
-            let (person, statement) = (named.person.clone(), named.statement);
-            let ours = self.same(&named.definition, &named.platform).is_ok();
+            let Objection::Dissent { definition, platform, person, statement } = named else { continue };
+            let (person, statement) = (person.clone(), *statement);
+            let ours = self.same(definition, platform).is_ok();
             let counts = ours && self.rules.people.may_object(&person, &statement);
             if counts && !here.contains(&(person.as_str(), statement)) {
-                self.objections.raise(Objection { person, statement, said: None });
+                self.objections.raise(Dissent { person, statement, said: None });
             }
         }
     }
@@ -143,7 +144,7 @@ impl Count<'_> {
     fn object(&mut self, one: &Signed, person: &Person, got: Digest, disputes: bool, timestamp: i64) {
         let (person, statement) = (person.id.clone(), one.digest);
         let said = Some(Said { got, disputes, timestamp });
-        self.objections.raise(Objection { person, statement, said });
+        self.objections.raise(Dissent { person, statement, said });
     }
 
     fn reproduction(&mut self, one: &Signed, person: &Person, said: &Reproduction) -> Result<(), Ignored> {

@@ -9,7 +9,7 @@ use std::fmt;
 
 /// A counting statement of somebody who did not get the image in question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Objection {
+pub struct Dissent {
     /// Who.
     pub person: String,
     /// Of the bytes that were signed.
@@ -29,14 +29,14 @@ pub struct Said {
     pub timestamp: i64,
 }
 
-impl Objection {
+impl Dissent {
     /// What a settlement calls it: `PERSON sha256:…`.
     pub fn name(&self) -> String {
         format!("{} {}", self.person, self.statement)
     }
 }
 
-impl fmt::Display for Objection {
+impl fmt::Display for Dissent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let person = &self.person;
         match &self.said {
@@ -58,7 +58,7 @@ impl fmt::Display for Objection {
 /// All of them, and every root's newest word.
 #[derive(Debug, Default)]
 pub(super) struct Objections {
-    raised: BTreeSet<Objection>,
+    raised: BTreeSet<Dissent>,
     settlements: BTreeMap<String, Word>,
 }
 
@@ -66,7 +66,7 @@ pub(super) struct Objections {
 type Word = (i64, Digest, Vec<String>);
 
 impl Objections {
-    pub fn raise(&mut self, objection: Objection) {
+    pub fn raise(&mut self, objection: Dissent) {
         self.raised.insert(objection);
     }
 
@@ -81,7 +81,7 @@ impl Objections {
         self.settlements.insert(root.to_owned(), newest);
     }
 
-    pub fn raised(&self) -> impl Iterator<Item = &Objection> {
+    pub fn raised(&self) -> impl Iterator<Item = &Dissent> {
         self.raised.iter()
     }
 
@@ -92,12 +92,12 @@ impl Objections {
         if let Some(other) = settled_for.iter().find(other) {
             return Some(format!("not everybody got this image: the roots settled for {other}"));
         }
-        let open: Vec<String> = self.open(image, rules).map(Objection::to_string).collect();
+        let open: Vec<String> = self.open(image, rules).map(Dissent::to_string).collect();
         (!open.is_empty()).then(|| format!("not everybody got this image: {}", open.join("; ")))
     }
 
     /// Those that too few roots have settled for this image by name.
-    pub fn open(&self, image: Digest, rules: Rules<'_>) -> impl Iterator<Item = &Objection> {
+    pub fn open(&self, image: Digest, rules: Rules<'_>) -> impl Iterator<Item = &Dissent> {
         self.raised.iter().filter(move |objection| {
             let name = objection.name();
             let settled = self.roots(|(_, right, settles)| *right == image && settles.contains(&name));

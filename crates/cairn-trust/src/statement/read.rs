@@ -2,8 +2,8 @@
 
 use super::write::SIMPLE_SIGNING;
 use super::{
-    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, ObjectionRef, Opinion, Reinstatement,
-    Reproducer, Reproduction, Root, Settlement, Snapshot, Statement, Withdrawal,
+    Dispute, Entry, Host, MAX_BYTES, MAX_SETTLED, MAX_SNAPSHOT_BYTES, Objection, ObjectionRef, Opinion,
+    Reinstatement, Reproducer, Reproduction, Root, Settlement, Snapshot, Statement, Withdrawal,
 };
 use cairn_core::digest::Digest;
 use cairn_core::json::{self, Value};
@@ -334,7 +334,7 @@ fn snapshot(s: &Object<'_>) -> Result<Snapshot> {
 }
 
 /// The objections of a snapshot: at least one, or the member would not be there.
-fn named(s: &Object<'_>) -> Result<Vec<ObjectionRef>> {
+fn named(s: &Object<'_>) -> Result<Vec<Objection>> {
     let mut all = Vec::new();
     for value in s.list("objections")? {
         let names = ["definition", "platform", "person", "statement"];
@@ -349,7 +349,7 @@ fn named(s: &Object<'_>) -> Result<Vec<ObjectionRef>> {
     if all.is_empty() || !all.is_sorted_by(|a, b| a < b) {
         return Err(s.problem("objections", "must be sorted, no two alike, at least one"));
     }
-    Ok(all)
+    Ok(all.into_iter().map(Objection::from).collect())
 }
 
 /// People in order, each with at least one key, no key twice: it would be two votes.

@@ -136,7 +136,8 @@ fn entries(all: &[Entry]) -> Value {
 }
 
 fn snapshot(s: &Snapshot) -> Value {
-    let objections = s.objections.iter().map(|o| {
+    let objections = s.objections.iter().map(|objection| {
+        let o = objection.written();
         Value::object([
             ("definition", digest(&o.definition)),
             ("platform", o.platform.as_str().into()),
