@@ -75,7 +75,7 @@ fn hint(name: &str, why: &str) -> String {
 
 /// The same for a pin that its publisher's gate has let pass.
 pub fn fetch_permitted(from: &Publishers<'_>, permit: &Permit<'_, pins::Pin>) -> Result<Image> {
-    fetch(from, &permit.subject().name, permit.image())
+    fetch(from, permit.subject().name(), permit.image())
 }
 
 /// The digest that a registry has under the tag in `name` now.

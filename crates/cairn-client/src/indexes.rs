@@ -32,12 +32,16 @@ impl<'a> Documents<'a> {
         stored.or_else(|| self.places.iter().find_map(|place| download(self.store, place, digest).ok()))
     }
 
-    /// The images in the index with this digest. The index stays in the store, for use offline.
-    pub fn images_in(&self, digest: Digest) -> Option<Images> {
-        let bytes = self.get(digest)?;
-        let images = index::read(&bytes)?;
+    /// The document with this digest, if it is an index. It stays in the store, for use offline.
+    pub fn index(&self, digest: Digest) -> Option<Vec<u8>> {
+        let bytes = self.get(digest).filter(|bytes| index::read(bytes).is_some())?;
         self.store.put_blob(&bytes).ok()?;
-        Some(images)
+        Some(bytes)
+    }
+
+    /// The images in that index.
+    pub fn images_in(&self, digest: Digest) -> Option<Images> {
+        index::read(&self.index(digest)?)
     }
 
     /// The digest of the index of these images. A single image has no index.

@@ -9,8 +9,10 @@ use cairn_core::reference::url;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_fetch::image::evidence;
-use cairn_trust::gate::Gate;
+use cairn_trust::gate::{Bases, Gate, Opened};
 use cairn_trust::publisher::Publisher;
+
+use crate::indexes::Documents;
 
 /// When signatures are downloaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -57,16 +59,20 @@ pub struct Publishers<'a> {
 impl Publishers<'_> {
     /// `None` for a publisher without signers. One whose root is remembered never counts as such.
     pub fn gate(&self, address: &str, root: Option<Digest>) -> Result<Option<Gate>> {
-        let publisher = Publisher::new(&self.state, address);
-        if root.is_none() && !publisher.is_known() {
+        if root.is_none() && !Publisher::new(&self.state, address).is_known() {
             return Ok(None);
         }
+        Ok(Some(self.open_address(address, root)?.follow_pins(self)))
+    }
+
+    fn open_address(&self, address: &str, root: Option<Digest>) -> Result<Opened> {
+        let publisher = Publisher::new(&self.state, address);
         if self.download == Download::Never {
-            return publisher.offline(root, self.now).map(Some);
+            return publisher.offline(root, self.now);
         }
         let Unanswered { refusal, causes } =
             match self.ask(&self.places(address), |_| Publisher::new(&self.state, address), root) {
-                Ok(gate) => return Ok(Some(gate)),
+                Ok(opened) => return Ok(opened),
                 Err(unanswered) => unanswered,
             };
         let kind = refusal.map_or(Kind::Failed, |refusal| refusal.kind);
@@ -76,12 +82,12 @@ impl Publishers<'_> {
             return Err(failure.hint("check cairn.toml and CAIRN_IMAGES; --offline uses the last download"));
         }
         self.report.warn(&format!("{address} cannot be reached, so its last signatures are used"));
-        publisher.offline(root, self.now).map(Some)
+        publisher.offline(root, self.now)
     }
 
-    /// The gate of the one publisher that the mirrors serve. All are held to the memory of the first known one, so
-    /// that a mirror cannot roll back.
-    pub fn gate_of_mirrors(&self, root: Option<Digest>) -> Result<Gate> {
+    /// The signatures of the one publisher that the mirrors serve. All are held to the memory of the first known one,
+    /// so that a mirror cannot roll back.
+    pub fn open_mirrors(&self, root: Option<Digest>) -> Result<Opened> {
         let places = self.known_first();
         let first =
             places.first().ok_or_else(|| Failure::usage("--root needs an address").hint("add --from URL"))?;
@@ -103,13 +109,13 @@ impl Publishers<'_> {
         places: &[String],
         memory: impl Fn(&str) -> Publisher,
         root: Option<Digest>,
-    ) -> std::result::Result<Gate, Unanswered> {
+    ) -> std::result::Result<Opened, Unanswered> {
         let (mut refusals, mut causes) = (Vec::new(), Vec::new());
         for place in places {
             let publisher = memory(place);
             let bundle = evidence::download(self.store, place, publisher.cached(), self.report);
             match bundle.map(|bundle| publisher.update(&bundle, root, self.now)) {
-                Ok(Ok(gate)) => return Ok(gate),
+                Ok(Ok(opened)) => return Ok(opened),
                 Ok(Err(refusal)) => {
                     causes.push(format!("{place}: {}", refusal.line()));
                     refusals.push(refusal);
@@ -153,6 +159,27 @@ impl Publishers<'_> {
             }
         }
         places
+    }
+}
+
+impl Bases for Publishers<'_> {
+    fn open(&self, address: &str, root: Digest) -> Result<Opened> {
+        // A fingerprint that somebody else chose must not become the one that this user trusts for the address.
+        let state = match Publisher::new(&self.state, address).is_known() {
+            true => self.state.clone(),
+            false => self.state.join("bases").join(root.hex()),
+        };
+        let download = Download::IfPossible.unless(self.download == Download::Never);
+        Publishers { state, mirrors: self.mirrors.clone(), download, ..*self }
+            .open_address(address, Some(root))
+    }
+
+    fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>> {
+        Documents::of(self, name).index(digest)
+    }
+
+    fn warn_unchecked(&self, package: &str, why: &Failure) {
+        self.report.warn(&format!("the pins of {package} are not checked: {}", why.line()));
     }
 }
 

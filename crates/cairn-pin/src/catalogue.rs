@@ -65,8 +65,7 @@ impl Catalogue {
         root: Option<Digest>,
         hint: Option<Digest>,
     ) -> Result<Catalogue> {
-        if let Some(mut gate) = from.gate(address, root)? {
-            verdicts::follow_pins(from, &mut gate);
+        if let Some(gate) = from.gate(address, root)? {
             let catalogue = Catalogue::of(address, gate.into_platform(from.platform));
             let listing = from.places(address).iter().find_map(|place| listing(from, place).ok());
             return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue }
@@ -198,7 +197,8 @@ impl Catalogue {
 
     /// Why people have acted against an image, if they have.
     pub fn rejection(&self, from: &Publishers<'_>, name: &Name, image: Digest) -> Option<String> {
-        let verdict = verdicts::pin(from, self.gate.as_ref()?, name, &self.image_name(name), image).verdict;
+        let pin = verdicts::pin(from, self.gate.as_ref()?, name, &self.image_name(name), image);
+        let verdict = pin.verdict();
         if !verdict.status().is_rejected() {
             return None;
         }

@@ -7,10 +7,10 @@ use cairn_core::failure::Failure;
 use cairn_core::report::Report;
 use cairn_fetch::image::evidence::decompress;
 use cairn_trust::bundle::Bundle;
+use cairn_trust::collect;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::index::Manifests;
-use cairn_trust::judge::Judge;
 use flate2::Compression;
 use flate2::read::GzEncoder;
 use std::io::Read;
@@ -26,27 +26,21 @@ pub(crate) struct Update {
 }
 
 impl Update {
-    /// `judge` has read the tree that `new` is from. `place` is the name that images are pulled under.
+    /// `gate` is the tree's. `place` is the name that images are pulled under.
     pub fn prepare(
         directory: &Directory,
-        new: Bundle,
-        judge: &Judge,
+        gate: &Gate,
         place: &str,
         manifests: Manifests<'_>,
         report: &dyn Report,
     ) -> Result<Update, Failure> {
         let old = read(&directory.path("evidence.gz")).unwrap_or_default();
-        let new = Arc::new(new);
-        // Judged as clients will judge it: unfinished work in the tree does not reject what is in force.
-        let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
-        let client = Judge::open(&Evidence::Bundle(new.clone()), Some(judge.trust.known), seen, judge.now)
-            .map_err(|error| Failure::from(&error))?;
+        let (new, client) = collect::publication(gate)?;
         let mirrors = if place.is_empty() { Vec::new() } else { vec![place.to_owned()] };
-        let podman_policy = export::podman_policy(&Gate::published(client), &mirrors, manifests)
-            .unwrap_or_else(|why| {
-                report.note(&format!("no policy.json for podman: {}", why.line()));
-                None
-            });
+        let podman_policy = export::podman_policy(&client, &mirrors, manifests).unwrap_or_else(|why| {
+            report.note(&format!("no policy.json for podman: {}", why.line()));
+            None
+        });
         Ok(Update { old, new, podman_policy })
     }
 

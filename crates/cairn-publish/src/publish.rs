@@ -21,10 +21,10 @@ use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
+use cairn_trust::destination;
 use cairn_trust::gate::Gate;
 use cairn_trust::inputs;
 use cairn_trust::verdict::Status;
-use cairn_trust::{collect, destination};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -82,16 +82,8 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         let stored = request.store.read_blob_small(&image, MAX_DOCUMENT as u64).ok();
         stored.or_else(|| std::fs::read(directory.path(&blob_path(&image))).ok())
     };
-    let prepare = |judge| {
-        evidence::Update::prepare(
-            &directory,
-            collect::bundle(request.gate)?,
-            judge,
-            &state.place(),
-            &manifests,
-            request.report,
-        )
-    };
+    let prepare =
+        |_| evidence::Update::prepare(&directory, request.gate, &state.place(), &manifests, request.report);
     let evidence = judge.map(prepare).transpose()?;
     let mut site = site::describe(request, state.repository.as_ref())?;
     site.has_podman_policy = evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());

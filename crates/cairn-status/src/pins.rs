@@ -1,7 +1,7 @@
 //! Pinned images that their publishers no longer stand behind.
 
 use crate::agenda::{Duty, Task, cairn};
-use cairn_client::publishers::Download;
+use cairn_client::publishers::{Download, Publishers};
 use cairn_core::failure::Result;
 use cairn_core::platform::Platform;
 use cairn_core::text::quote;
@@ -13,17 +13,17 @@ use cairn_workspace::trust::SiteOptions;
 
 pub fn tasks(workspace: &Workspace, gate: &Gate) -> Result<Vec<Task>> {
     let (mut tasks, unvouched) = (Vec::new(), &workspace.settings()?.unvouched);
-    let is_stale = |pin: &&Pin| match pin.verdict.status() {
+    let is_stale = |pin: &&Pin| match pin.verdict().status() {
         Status::Trusted | Status::Unsigned => false,
-        Status::Unvouched => !unvouched.contains(&pin.digest),
+        Status::Unvouched => !unvouched.contains(&pin.digest()),
         Status::Replaced | Status::Refused | Status::Withdrawn | Status::Disputed => true,
     };
     for subject in gate.platforms().flat_map(Gate::subjects) {
         let (name, platform) = (&subject.name, subject.platform);
         for pin in gate.on(platform).pins(name).iter().filter(is_stale) {
-            let verdict = pin.verdict.status().name();
+            let verdict = pin.verdict().status().name();
             let mut task =
-                Task::about(subject, Duty::Pin, format!("a new pin for the {verdict} {}", pin.name));
+                Task::about(subject, Duty::Pin, format!("a new pin for the {verdict} {}", pin.name()));
             if !has_successor(workspace, pin, platform) {
                 task.text += ", once its publisher has a trusted image";
             } else if let Some(package) = workspace.on(platform).tree()?.packages.get(name) {
@@ -40,8 +40,10 @@ pub fn tasks(workspace: &Workspace, gate: &Gate) -> Result<Vec<Task>> {
 fn has_successor(workspace: &Workspace, pin: &Pin, platform: Platform) -> bool {
     let current = || {
         let settings = workspace.settings().ok()?;
-        let (address, path) = settings.publisher_of(&pin.name)?;
+        let (address, path) = settings.publisher_of(pin.name())?;
         let publishers = workspace.publishers(&SiteOptions::default(), Download::Never).ok()?;
+        // Any trouble with the publishers has been reported already.
+        let publishers = Publishers { report: &|_: &str| {}, ..publishers };
         let gate = publishers.gate(address, settings.publishers[address]).ok()??;
         Some(gate.on(platform).verdict(&pins::package(&path)?))
     };

@@ -1,16 +1,18 @@
 //! Putting the evidence of a tree into a [`Bundle`].
 
 use crate::bundle::{self, Bundle, DROPPED};
-use crate::directory::{self, DirectoryError, Trust};
+use crate::directory::{self, DirectoryError, Evidence, Trust};
 use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
 use crate::history::{History, listed};
 use crate::inputs;
+use crate::judge::Judge;
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 /// Everything that a client without the tree needs.
 pub fn bundle(gate: &Gate) -> Result<Bundle> {
@@ -34,6 +36,15 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
     dropped.extend(on_rejected_pins(gate)?);
     bundle.files.insert(DROPPED.to_owned(), dropped.into_bytes());
     Ok(bundle)
+}
+
+/// The [`bundle`], and the gate that clients will make of it: unfinished work in the tree does not reject what is in
+/// force. The tree's gate has followed the pins, and the bundle carries what it found.
+pub fn publication(gate: &Gate) -> Result<(Arc<Bundle>, Gate)> {
+    let (judge, bundle) = (gate.judge()?, Arc::new(bundle(gate)?));
+    let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
+    let client = Judge::open(&Evidence::Bundle(bundle.clone()), Some(judge.trust.known), seen, judge.now);
+    Ok((bundle, Gate::published(client.map_err(|error| Failure::from(&error))?)))
 }
 
 fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {

@@ -9,10 +9,36 @@ use crate::judge::Judge;
 use crate::roots::SeenSnapshot;
 use crate::statement::Statement;
 use crate::verdict::Status;
+use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare
+/// two publications, and gives no permit.
+pub struct ClientView(Gate);
+
+impl ClientView {
+    /// Fails if the publication lacks the root that `tree` has accepted.
+    pub fn open(published: &Evidence, tree: &Judge) -> Result<ClientView> {
+        let judge = Judge::open(published, Some(tree.trust.known), None, tree.now);
+        Ok(ClientView(Gate::published(judge.map_err(|error| Failure::from(&error))?)))
+    }
+
+    pub fn judge(&self) -> Result<&Judge> {
+        self.0.judge()
+    }
+
+    /// The images of the last release.
+    pub fn images(&self, platform: Platform) -> &BTreeMap<Name, Digest> {
+        self.0.on(platform).recorded()
+    }
+
+    pub fn status(&self, platform: Platform, name: &Name, image: Digest) -> Status {
+        self.0.on(platform).verdict_on(name, image).status()
+    }
+}
 
 /// Fails if the tree's root does not follow from the published one, or if the tree is older than the publication.
 pub fn check(published: &Evidence, gate: &Gate) -> Result<()> {

@@ -2,39 +2,40 @@
 //!
 //! `cairn verify`, the catalogue and the exported policy show a [`Verdict`]. `pull`,
 //! `--from-layout`, `publish`, `push` and a build on a pinned image need a [`Permit`].
+//!
+//! ```text
+//! a tree, or a publisher's bundle ──> Opened ──follow_pins──> Gate ──permit──> Permit
+//! ```
 
 mod indexes;
 mod older;
+mod opened;
 mod permit;
 mod pinned;
 mod platforms;
 mod published;
 
+pub use opened::{Opened, Side};
 pub use permit::{Accept, Permit};
-pub use pinned::ReleasedPin;
+pub use pinned::Bases;
 
-use crate::directory::{DirectoryError, Evidence};
 use crate::judge::Judge;
 use crate::pins::Pin;
 use crate::quorum::Question;
-use crate::roots::Unaccepted;
-use crate::subject::{self, Subject};
-use crate::trust_state::{StateFile, TrustState};
+use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
-use cairn_core::digests::Digests;
-use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::Platform;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::tree::Name;
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::rc::Rc;
 
 /// What every verdict says in a tree without signers.
 pub const NO_SIGNERS: &str = "nobody has signed: this tree has no signers";
 
-/// Judges the images of one tree, each at most once.
+/// Judges the images of one tree or publisher, each at most once. It comes from [`Opened::follow_pins`].
 #[derive(Clone)]
 pub struct Gate {
     platform: Platform,
@@ -47,102 +48,63 @@ pub struct Gate {
     places: BTreeMap<Name, usize>,
     /// What `digests/` records for the packages of the tree.
     recorded: BTreeMap<Name, Digest>,
-    /// For each package that is not a subject, an input that has no line in `digests/`.
-    unrecorded_input: BTreeMap<Name, Name>,
-    /// Only in a gate without a tree: the packages that the publisher no longer records.
-    dropped: Option<BTreeSet<Name>>,
-    /// What each package pins of other publishers.
-    pins: BTreeMap<Name, Vec<Pin>>,
+    source: Source,
     /// By released definition: a pin that is withdrawn or disputed.
     rejected_pins: BTreeMap<Digest, Pin>,
-    /// The definitions that have such a pin according to their publisher.
-    dropped_definitions: BTreeSet<Digest>,
+    cache: Cache,
+}
+
+/// What only one of the two sources of definitions can tell.
+#[derive(Clone)]
+enum Source {
+    Tree {
+        /// For each package that is not a subject, an input that has no line in `digests/`.
+        unrecorded_input: BTreeMap<Name, Name>,
+        /// What each package pins of other publishers.
+        pins: BTreeMap<Name, Vec<Pin>>,
+    },
+    Publisher {
+        /// The packages that the publisher no longer records.
+        dropped: BTreeSet<Name>,
+        /// The definitions that, by the publisher's word, pin a withdrawn or disputed image.
+        dropped_definitions: BTreeSet<Digest>,
+    },
+}
+
+/// What has been worked out already.
+#[derive(Clone, Default)]
+struct Cache {
     current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
     whole_snapshots: RefCell<BTreeMap<i64, bool>>,
 }
 
-/// A tree as one platform sees it.
-pub struct Side<'a> {
-    pub tree: &'a Tree,
-    pub digests: &'a Digests,
-    /// A package inherits the worst verdict of the images that it pins.
-    pub pins: BTreeMap<Name, Vec<Pin>>,
-}
-
 impl Gate {
-    /// Reads the trusted files below `root`, and remembers in `state` what was accepted. `sides` are amd64 and arm64.
-    pub fn open(root: &Path, sides: [Side<'_>; 2], state: &StateFile, now: i64) -> Result<Gate> {
-        let known = state.read()?;
-        let evidence = state.memory().complete(&Evidence::tree(root))?;
-        let judge = match Judge::open(&evidence, known.root, known.snapshot, now) {
-            Ok(mut judge) => {
-                state.remember(&mut judge, known)?;
-                Ok(Rc::new(judge))
-            }
-            Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
-                Err(Failure::from(&error))
-            }
-            Err(DirectoryError::NoRoot) => {
-                return Err(Failure::new(
-                    Kind::Untrusted,
-                    "trust/ has no root document, but one was seen here before",
-                )
-                .cause(format!("{} remembers it", state.file.display()))
-                .hint("git checkout -- trust"));
-            }
-            Err(error) => return Err(Failure::from(&error)),
-        };
-        let [amd64, arm64] = sides;
-        // A fault in the definitions for arm64 leaves those images without a subject, and amd64's as they are.
-        let (first, second) = (
-            subject::all(amd64.tree, amd64.digests)?,
-            subject::all(arm64.tree, arm64.digests).unwrap_or_default(),
-        );
-        Ok(Gate::pair(Gate::of_tree(judge.clone(), amd64, first), Gate::of_tree(judge, arm64, second)))
-    }
-
-    fn of_tree(
-        judge: Result<Rc<Judge>>,
-        Side { tree, digests, pins }: Side<'_>,
-        subjects: Vec<Subject>,
-    ) -> Gate {
-        let names = tree.packages.keys().chain(tree.broken.keys());
-        let unrecorded = tree.packages.values().filter_map(|package| {
-            let input = package.dependencies().into_iter().find(|input| digests.get(input).is_none())?;
-            Some((package.name.clone(), input.clone()))
-        });
-        let recorded = names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect();
-        Gate {
-            unrecorded_input: unrecorded.collect(),
-            pins,
-            ..Gate::new(tree.platform, judge, subjects, recorded)
-        }
-    }
-
     fn new(
         platform: Platform,
         judge: Result<Rc<Judge>>,
         subjects: Vec<Subject>,
         recorded: BTreeMap<Name, Digest>,
+        source: Source,
     ) -> Gate {
         Gate {
+            platform,
+            other: None,
             judge,
             places: subjects.iter().map(|subject| subject.name.clone()).zip(0..).collect(),
             subjects,
             recorded,
-            unrecorded_input: BTreeMap::new(),
-            dropped: None,
-            platform,
-            other: None,
-            pins: BTreeMap::new(),
+            source,
             rejected_pins: BTreeMap::new(),
-            dropped_definitions: BTreeSet::new(),
-            current: RefCell::default(),
-            older: RefCell::default(),
-            versions: RefCell::default(),
-            whole_snapshots: RefCell::default(),
+            cache: Cache::default(),
+        }
+    }
+
+    fn unrecorded_input(&self, name: &Name) -> Option<&Name> {
+        match &self.source {
+            Source::Tree { unrecorded_input, .. } => unrecorded_input.get(name),
+            Source::Publisher { .. } => None,
         }
     }
 
@@ -150,18 +112,22 @@ impl Gate {
     pub fn unreadable(&self) -> Option<&Name> {
         self.recorded
             .keys()
-            .find(|name| self.subject(name).is_none() && !self.unrecorded_input.contains_key(name))
+            .find(|name| self.subject(name).is_none() && self.unrecorded_input(name).is_none())
     }
 
     pub fn pins(&self, name: &Name) -> &[Pin] {
-        self.pins.get(name).map_or(&[], Vec::as_slice)
+        match &self.source {
+            Source::Tree { pins, .. } => pins.get(name).map_or(&[], Vec::as_slice),
+            Source::Publisher { .. } => &[],
+        }
     }
 
     /// `definition` is the text of an older definition; without it, the current one is meant.
     fn inherit_from_pins(&self, verdict: &mut Verdict, name: &Name, definition: Option<&str>) {
-        let is_used = |pin: &&Pin| definition.is_none_or(|text| text.contains(&pin.digest.to_string()));
-        for pin in self.pins(name).iter().filter(is_used).filter(|pin| !pin.verdict.status().keeps_votes()) {
-            verdict.inherit(&pin.name, pin.digest, &pin.verdict);
+        let is_used = |pin: &&Pin| definition.is_none_or(|text| text.contains(&pin.digest().to_string()));
+        for pin in self.pins(name).iter().filter(is_used).filter(|pin| !pin.verdict().status().keeps_votes())
+        {
+            verdict.inherit(&pin.name(), pin.digest(), pin.verdict());
             // "Unsigned" would let a tree with signers publish it.
             if self.judge.is_ok() && verdict.status() == Status::Unsigned {
                 verdict.lower(Status::Unvouched, "an image is trusted only if every image below it is");
@@ -179,12 +145,15 @@ impl Gate {
 
     /// The verdicts on current images that have been reached so far.
     pub(crate) fn judged(&self) -> BTreeMap<Name, Rc<Verdict>> {
-        self.current.borrow().clone()
+        self.cache.current.borrow().clone()
     }
 
     /// Whether the package was taken out of `digests/`.
     fn is_dropped(&self, name: &Name) -> bool {
-        self.dropped.as_ref().map_or(!self.recorded.contains_key(name), |dropped| dropped.contains(name))
+        match &self.source {
+            Source::Tree { .. } => !self.recorded.contains_key(name),
+            Source::Publisher { dropped, .. } => dropped.contains(name),
+        }
     }
 
     /// The trusted files. Fails in a tree without signers.
@@ -208,7 +177,7 @@ impl Gate {
 
     /// The verdict on the recorded image of a package, as the tree defines it now.
     pub fn verdict(&self, name: &Name) -> Rc<Verdict> {
-        cached(&self.current, name.clone(), || self.judge_current(name))
+        cached(&self.cache.current, name.clone(), || self.judge_current(name))
     }
 
     /// The verdict on any image under a package's name, recorded or not.
@@ -220,7 +189,7 @@ impl Gate {
             return current.clone();
         }
         // The same image may have been trusted under an earlier definition.
-        let older = cached(&self.older, (name.clone(), image), || self.judge_older(name, image));
+        let older = cached(&self.cache.older, (name.clone(), image), || self.judge_older(name, image));
         current.filter(|_| !older.status().keeps_votes() && !older.status().is_rejected()).unwrap_or(older)
     }
 
@@ -235,7 +204,7 @@ impl Gate {
             );
         };
         let Some(subject) = self.subject(name) else {
-            let why = match self.unrecorded_input.get(name) {
+            let why = match self.unrecorded_input(name) {
                 Some(input) => format!("it is built from {input}, for which digests/ records no image"),
                 None => "its definition cannot be read".to_owned(),
             };
@@ -266,17 +235,6 @@ impl Gate {
             );
         }
         verdict
-    }
-}
-
-/// There is no root document, or the first one is still being signed and nothing else has been.
-fn has_no_signers(root: &Path, error: &DirectoryError) -> bool {
-    match error {
-        DirectoryError::NoRoot => true,
-        DirectoryError::Root { version: 1, source: Unaccepted::TooFew { .. } } => {
-            !root.join("signatures").exists() && !root.join("snapshots").exists()
-        }
-        _ => false,
     }
 }
 

@@ -10,28 +10,40 @@ use cairn_core::url::Address;
 
 use crate::verdict::{Status, Verdict};
 
-/// A judged pin. Only this crate makes one.
+/// A judged pin. It can become a permit, so only this crate makes one, and nobody can change it:
+///
+/// ```compile_fail,E0616
+/// fn forge(trusted: &mut cairn_trust::pins::Pin, other: cairn_core::digest::Digest) {
+///     trusted.digest = other;
+/// }
+/// ```
 #[derive(Debug, Clone)]
-#[non_exhaustive]
 pub struct Pin {
-    /// As the definition has it.
-    pub name: String,
-    pub digest: Digest,
-    pub verdict: Rc<Verdict>,
+    name: String,
+    digest: Digest,
+    verdict: Rc<Verdict>,
 }
 
 impl Pin {
-    /// The pin of a publisher that the settings record as having no signers.
-    pub fn unsigned(name: &str, digest: Digest) -> Pin {
-        Pin::with(name, digest, Status::Unsigned, "nobody has signed: its publisher has no signers")
+    pub(crate) fn new(name: &str, digest: Digest, verdict: Rc<Verdict>) -> Pin {
+        Pin { name: name.to_owned(), digest, verdict }
     }
 
     pub fn refused(name: &str, digest: Digest, why: &str) -> Pin {
-        Pin::with(name, digest, Status::Refused, why)
+        Pin::new(name, digest, Verdict::new(Status::Refused, [why.to_owned()]).into())
     }
 
-    fn with(name: &str, digest: Digest, status: Status, why: &str) -> Pin {
-        Pin { name: name.to_owned(), digest, verdict: Rc::new(Verdict::new(status, [why.to_owned()])) }
+    /// As the definition has it.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    pub fn digest(&self) -> Digest {
+        self.digest
+    }
+
+    pub fn verdict(&self) -> &Rc<Verdict> {
+        &self.verdict
     }
 }
 

@@ -11,9 +11,11 @@
 
 use crate::bundle::Bundle;
 use crate::directory::{self, DirectoryError, Evidence};
-use crate::gate::Gate;
+use crate::gate::Opened;
 use crate::judge::Judge;
+use crate::pins::Pin;
 use crate::trust_state::{StateFile, TrustState};
+use crate::verdict::{Status, Verdict};
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result, doing};
@@ -54,14 +56,14 @@ impl Publisher {
     }
 
     /// Judges by the last bundle that was accepted, until its snapshot expires.
-    pub fn offline(&self, fingerprint: Option<Digest>, now: i64) -> Result<Gate> {
+    pub fn offline(&self, fingerprint: Option<Digest>, now: i64) -> Result<Opened> {
         let missing = || self.refusal("its signatures have not been downloaded yet");
         self.update(&self.cached().ok_or_else(missing)?, fingerprint, now)
     }
 
     /// Judges by a downloaded bundle, and keeps it if it has a snapshot in force. Its newest root must descend
     /// both from the root with that fingerprint and from the one remembered; at least one of them is needed.
-    pub fn update(&self, bytes: &[u8], fingerprint: Option<Digest>, now: i64) -> Result<Gate> {
+    pub fn update(&self, bytes: &[u8], fingerprint: Option<Digest>, now: i64) -> Result<Opened> {
         let mut bundle = Bundle::parse(bytes).ok_or_else(|| self.refusal("its evidence is damaged"))?;
         // cairn never publishes a pending change, so a site that needs a root's copies has been tampered with.
         bundle.files.retain(|path, _| !(path.starts_with("trust/root/") && path.contains("/files/")));
@@ -80,7 +82,17 @@ impl Publisher {
                 write_whole(&self.directory.join("evidence"), bytes)?;
             }
         }
-        Ok(Gate::published(judge))
+        Ok(Opened::published(judge))
+    }
+
+    /// The pin of an image whose publisher is recorded as having no signers. Whoever can edit that record must not
+    /// be able to switch off the signatures, so it is refused if a root has been accepted from this address.
+    pub fn unsigned_pin(&self, name: &str, digest: Digest) -> Pin {
+        if self.is_known() {
+            return Pin::refused(name, digest, "its publisher has signers");
+        }
+        let why = "nobody has signed: its publisher has no signers".to_owned();
+        Pin::new(name, digest, Verdict::new(Status::Unsigned, [why]).into())
     }
 
     /// The failure for an address that is not known, when no fingerprint was given.

@@ -77,8 +77,7 @@ impl Workspace {
         let judged = verdicts::judge(&from, self.settings()?, packages())?;
         let mut permits = BTreeMap::new();
         for pin in judged.values().flatten() {
-            permits
-                .insert((pin.name.as_str(), pin.digest), verdicts::permit(pin, self.settings()?, &*self.ui)?);
+            permits.insert((pin.name(), pin.digest()), verdicts::permit(pin, self.settings()?, &*self.ui)?);
         }
         for package in packages() {
             for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {

@@ -18,7 +18,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Tree};
 use cairn_sign::policy::Proposal;
 use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::{Gate, Side};
+use cairn_trust::gate::{Gate, Opened, Side};
 use cairn_trust::trust_state::StateFile;
 use cairn_trust::{destination, expiry};
 use std::fs::DirBuilder;
@@ -52,13 +52,10 @@ impl Workspace {
         let [amd64, arm64] = sides.map(|(tree, digests)| {
             verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
         });
-        let mut gate = Gate::open(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
+        let opened = Opened::tree(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
         // The publishers have just been asked, and any trouble with them has been reported.
-        verdicts::follow_pins(
-            &Publishers { download: Download::Never, report: &|_: &str| {}, ..from },
-            &mut gate,
-        );
-        Ok(gate.into_platform(self.platform()))
+        let quietly = Publishers { download: Download::Never, report: &|_: &str| {}, ..from };
+        Ok(opened.follow_pins(&quietly).into_platform(self.platform()))
     }
 
     /// The gate for publishing over earlier evidence. It fails unless the tree carries on from that evidence, and it

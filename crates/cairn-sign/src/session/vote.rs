@@ -72,7 +72,7 @@ impl Session<'_> {
             return Ok(Some(Failure::failed(what).suggest(format!("reproduce {name}"))));
         }
         if let Some(pin) = self.gate.pins(name).iter().find(|pin| pin.permit(Accept::Unsigned).is_err()) {
-            let what = format!("{name} rests on {pin}, which is not trusted: {}", pin.verdict.summary());
+            let what = format!("{name} rests on {pin}, which is not trusted: {}", pin.verdict().summary());
             return Ok(Some(Failure::failed(what).suggest("pin    # moves to the current images")));
         }
         Ok(self.unvouched_input(subject)?.map(|input| {

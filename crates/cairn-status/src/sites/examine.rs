@@ -1,12 +1,13 @@
 //! What one site lacks: first its signatures are compared with the clone's, and then its tags are read.
 
 use super::{Finding, Site};
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::Result;
 use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_publish::tags::{self, BadTag, Fault};
 use cairn_trust::bundle::Bundle;
+use cairn_trust::destination::ClientView;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::Judge;
@@ -36,13 +37,11 @@ impl Site {
         if let Some(why) = destination::reason_to_wait(&published, gate) {
             return Ok(Finding::Waiting(why));
         }
-        let as_client =
-            |evidence| Judge::open(evidence, Some(judge.trust.known), None, judge.now).map(Gate::published);
-        let Ok(theirs) = as_client(&published) else {
+        let Ok(theirs) = ClientView::open(&published, judge) else {
             return Ok(Finding::Stale(format!("root {} is not in force there", judge.trust.known.version)));
         };
         let own = Evidence::Bundle(own.clone());
-        Ok(match harm(&as_client(&own).map_err(|error| Failure::from(&error))?, &theirs)? {
+        Ok(match harm(&ClientView::open(&own, judge)?, &theirs)? {
             Some(why) => Finding::Stale(why),
             None if destination::lacks_bad_news(&published, judge) => Finding::Behind,
             None => Finding::Current(theirs.judge()?.snapshot().ok().cloned()),
@@ -83,7 +82,7 @@ impl Site {
 }
 
 /// What users of `theirs` suffer and users of `ours` would not.
-fn harm(ours: &Gate, theirs: &Gate) -> Result<Option<String>> {
+fn harm(ours: &ClientView, theirs: &ClientView) -> Result<Option<String>> {
     let (own, site) = (ours.judge()?, theirs.judge()?);
     if let (Ok(new), Some(old)) = (own.snapshot(), site.last_complete()) {
         let deadline = expiry::of_snapshot(old, &site.trust.policy, site.now);
@@ -102,9 +101,8 @@ fn harm(ours: &Gate, theirs: &Gate) -> Result<Option<String>> {
         return Ok(Some(format!("it lacks the withdrawal of {image}")));
     }
     for platform in Platform::ALL {
-        let (ours, theirs) = (ours.on(platform), theirs.on(platform));
-        for (name, image) in theirs.recorded().iter().chain(ours.recorded()) {
-            let [here, there] = [ours, theirs].map(|gate| gate.verdict_on(name, *image).status());
+        for (name, image) in theirs.images(platform).iter().chain(ours.images(platform)) {
+            let [here, there] = [ours, theirs].map(|view| view.status(platform, name, *image));
             if is_harmful(here, there, is_taken_back) {
                 return Ok(Some(format!(
                     "{name} for {platform} is {} there, and {} here",

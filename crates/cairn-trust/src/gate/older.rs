@@ -50,7 +50,7 @@ impl Gate {
             };
             found.into_iter().map(question).collect()
         };
-        self.versions.borrow_mut().entry(name.clone()).or_insert_with(read).clone()
+        self.cache.versions.borrow_mut().entry(name.clone()).or_insert_with(read).clone()
     }
 
     /// For a recorded image that seems only to lack signatures: editing the tree must not make a
@@ -161,6 +161,6 @@ impl Gate {
             })
         };
         let check = || snapshot.objections.is_empty() && snapshot.entries.iter().all(passes);
-        *self.whole_snapshots.borrow_mut().entry(snapshot.number).or_insert_with(check)
+        *self.cache.whole_snapshots.borrow_mut().entry(snapshot.number).or_insert_with(check)
     }
 }

@@ -1,6 +1,7 @@
 //! The only place where a verdict becomes a permission.
 
 use super::Gate;
+use crate::index;
 use crate::pins::Pin;
 use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
@@ -40,7 +41,14 @@ impl Accept {
     }
 }
 
-/// Proof that an image passed the gate: the recorded image of a [`Subject`], or that of a [`Pin`].
+/// Proof that an image passed the gate: the recorded image of a [`Subject`], or that of a [`Pin`]. No other
+/// crate can make one, or point one at another image:
+///
+/// ```compile_fail,E0616
+/// fn forge(permit: &mut cairn_trust::gate::Permit<'_>, other: cairn_core::digest::Digest) {
+///     permit.image = other;
+/// }
+/// ```
 #[derive(Debug)]
 pub struct Permit<'a, S = Subject> {
     subject: &'a S,
@@ -78,33 +86,35 @@ impl Gate {
     }
 
     /// Judges `name@digest` as an image of `package`. Nobody signs an index, so for a digest that is refused,
-    /// `in_index` is asked for the image that an index with that digest has for this gate's platform.
+    /// `index` is asked for the document with that digest. Its image for this gate's platform is then judged.
     pub fn judge_pin(
         &self,
         package: &Name,
         name: &str,
         digest: Digest,
-        in_index: impl FnOnce() -> Option<Digest>,
+        index: impl FnOnce() -> Option<Vec<u8>>,
     ) -> Pin {
         let mut verdict = self.verdict_on(package, digest);
         if verdict.status() == Status::Refused
-            && let Some(image) = in_index()
+            // Without the hash, any index of trusted images would lend its verdict to this digest.
+            && let Some(document) = index().filter(|document| Digest::of(document) == digest)
+            && let Some(image) = index::read(&document).and_then(|mut images| images.remove(&self.platform))
         {
             verdict = self.verdict_on(package, image);
         }
-        Pin { name: name.to_owned(), digest, verdict }
+        Pin::new(name, digest, verdict)
     }
 }
 
 impl Pin {
     /// Lets the pinned image pass, or says why not.
     pub fn permit(&self, accept: Accept) -> Result<Permit<'_, Pin>> {
-        let status = self.verdict.status();
+        let status = self.verdict().status();
         if !accept.admits(status, Lookup::ByDigest) {
             let failure = Failure::new(Kind::Untrusted, format!("{self} is {}", status.name()));
-            return Err(failure.cause(self.verdict.summary()));
+            return Err(failure.cause(self.verdict().summary()));
         }
-        Ok(Permit { subject: self, image: self.digest, verdict: self.verdict.clone() })
+        Ok(Permit { subject: self, image: self.digest(), verdict: self.verdict().clone() })
     }
 }
 
@@ -124,8 +134,7 @@ mod tests {
             (Status::Withdrawn, [false; 3], [false; 3]),
             (Status::Disputed, [false; 3], [false; 3]),
         ] {
-            let pin =
-                Pin { name: "a".into(), digest: Digest::of(b""), verdict: Verdict::new(status, []).into() };
+            let pin = Pin::new("a", Digest::of(b""), Verdict::new(status, []).into());
             assert_eq!(all.map(|accept| accept.admits(status, Lookup::ByName)), by_name, "{status:?}");
             assert_eq!(all.map(|accept| pin.permit(accept).is_ok()), as_pin, "{status:?}");
         }

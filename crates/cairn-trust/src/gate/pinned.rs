@@ -1,7 +1,7 @@
 //! The pins of released images. Their definitions name each pin and its publisher, so bad news about a base image
 //! reaches an application even where there is no Dockerfile to read.
 
-use super::Gate;
+use super::{Gate, Opened, Source};
 use crate::history::History;
 use crate::inputs;
 use crate::pins::{self, Pin};
@@ -9,23 +9,63 @@ use crate::statement::Entry;
 use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
 use cairn_core::tree::application::GROUP;
 use std::collections::BTreeMap;
 
+/// How a gate reaches the publishers of the base images that its releases pin.
+pub trait Bases {
+    /// The signatures of the publisher at `address`, held to the root with this fingerprint.
+    fn open(&self, address: &str, root: Digest) -> Result<Opened>;
+
+    /// The index that `name@digest` stands for, if it is one. The gate checks its hash.
+    fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>>;
+
+    /// Tells the user that the pins of a package could not be checked.
+    fn warn_unchecked(&self, package: &str, why: &Failure);
+}
+
 /// An image that a released definition pins under the name of a publisher with signers.
 #[derive(Debug, PartialEq, Eq)]
-pub struct ReleasedPin {
-    pub name: String,
-    pub digest: Digest,
-    pub package: Name,
+struct ReleasedPin {
+    name: String,
+    digest: Digest,
+    package: Name,
     /// The publisher's address and root fingerprint.
-    pub publisher: (String, Digest),
+    publisher: (String, Digest),
 }
 
 impl Gate {
+    /// This gate with the bad news about its pins, and about theirs, to this depth. It must precede the first
+    /// verdict, because verdicts are cached.
+    pub(super) fn following(mut self, bases: &dyn Bases, depth: usize) -> Gate {
+        if depth == 0 {
+            return self;
+        }
+        let mut gates = BTreeMap::new();
+        for (entry, ReleasedPin { name, digest, package, publisher }) in self.released_pins() {
+            let base = gates.entry(publisher).or_insert_with_key(|(address, root)| {
+                match bases.open(address, *root) {
+                    Ok(Opened(base)) => Some(base.following(bases, depth - 1)),
+                    // The signers checked the pin when they voted, and an outage elsewhere must not void their
+                    // release. Its own publisher repeats the bad news that it has seen.
+                    Err(why) => {
+                        bases.warn_unchecked(&entry.name, &why);
+                        None
+                    }
+                }
+            });
+            if let (Some(base), Ok(platform)) = (base, entry.platform.parse()) {
+                let pin = base.on(platform).judge_pin(&package, &name, digest, || bases.index(&name, digest));
+                self.add_released_pin(entry.definition, &pin);
+            }
+        }
+        self
+    }
+
     /// Every pin of every released definition, on all platforms.
-    pub fn released_pins(&self) -> Vec<(Entry, ReleasedPin)> {
+    fn released_pins(&self) -> Vec<(Entry, ReleasedPin)> {
         let Ok(judge) = &self.judge else { return Vec::new() };
         let mut subjects = self.platforms().flat_map(Gate::subjects).peekable();
         let may_pin =
@@ -43,9 +83,9 @@ impl Gate {
         all
     }
 
-    /// Makes the images of a definition inherit a dispute or a withdrawal. It must precede the first verdict.
-    pub fn add_released_pin(&mut self, definition: Digest, pin: &Pin) {
-        if pin.verdict.status().is_rejected() {
+    /// Makes the images of a definition inherit a dispute or a withdrawal.
+    fn add_released_pin(&mut self, definition: Digest, pin: &Pin) {
+        if pin.verdict().status().is_rejected() {
             self.rejected_pins.insert(definition, pin.clone());
             self.other.iter_mut().for_each(|other| other.add_released_pin(definition, pin));
         }
@@ -57,10 +97,12 @@ impl Gate {
 
     pub(super) fn inherit_from_released_pins(&self, verdict: &mut Verdict, definition: Digest) {
         if let Some(pin) = self.rejected_pins.get(&definition) {
-            if verdict.status() < pin.verdict.status() {
-                verdict.inherit(&pin.name, pin.digest, &pin.verdict);
+            if verdict.status() < pin.verdict().status() {
+                verdict.inherit(&pin.name(), pin.digest(), pin.verdict());
             }
-        } else if self.dropped_definitions.contains(&definition) {
+        } else if let Source::Publisher { dropped_definitions, .. } = &self.source
+            && dropped_definitions.contains(&definition)
+        {
             let why = "withdrawn: its publisher reports that it pins a withdrawn or disputed image";
             verdict.lower(Status::Withdrawn, why);
         }

@@ -1,7 +1,7 @@
 //! The gate without a tree. The snapshot stands in for `digests/`, and the texts of the definition digests for
 //! the Containerfiles.
 
-use super::Gate;
+use super::{Gate, Source};
 use crate::bundle::{DROPPED, dropped_prefix};
 use crate::envelope::MAX_FILE;
 use crate::history::{History, listed};
@@ -16,7 +16,9 @@ use std::rc::Rc;
 
 impl Gate {
     /// Judges what a publisher's evidence says. Its subjects are sorted by name.
-    pub fn published(judge: Judge) -> Gate {
+    ///
+    /// Of its pins it knows only what the publisher reports in [`DROPPED`].
+    pub(crate) fn published(judge: Judge) -> Gate {
         let judge = Rc::new(judge);
         Gate::pair(
             Gate::published_on(Platform::Amd64, judge.clone()),
@@ -54,16 +56,12 @@ impl Gate {
                 text: text.into(),
             }));
         }
-        Gate {
-            dropped: Some(dropped),
-            dropped_definitions,
-            ..Gate::new(platform, Ok(judge), subjects, recorded)
-        }
+        Gate::new(platform, Ok(judge), subjects, recorded, Source::Publisher { dropped, dropped_definitions })
     }
 
     /// Whether there is no tree, and the evidence has no current definition of the package either.
     pub(super) fn lacks_definition(&self, name: &Name) -> bool {
-        self.dropped.is_some() && self.subject(name).is_none()
+        matches!(self.source, Source::Publisher { .. }) && self.subject(name).is_none()
     }
 
     /// Why a published package has no current image. Never better than refused.

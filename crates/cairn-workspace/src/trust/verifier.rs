@@ -7,7 +7,6 @@ pub use references::Judged;
 use super::SiteOptions;
 use crate::{Workspace, names};
 use cairn_client::publishers::{Download, Publishers};
-use cairn_client::verdicts;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::layout;
 use cairn_core::reference::{Reference, url};
@@ -17,7 +16,7 @@ use cairn_core::url::is_url;
 use cairn_fetch::image::registry;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
 use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::{Accept, Gate, Permit};
+use cairn_trust::gate::{Accept, Gate, Opened, Permit};
 
 /// A gate, and the places that have its images.
 pub struct Verifier<'a> {
@@ -64,13 +63,13 @@ impl Workspace {
         };
         let published = match authority::choose(situation) {
             Authority::Tree => self.require_root(site).map(|()| None)?,
-            Authority::Publisher => Some(from.gate_of_mirrors(fingerprint)?),
+            Authority::Publisher => Some(from.open_mirrors(fingerprint)?),
             Authority::PublisherUnderTreeRoot => self.under_own_root(&from, false)?,
             Authority::PublisherOrTree => self.under_own_root(&from, true)?,
         };
         Ok(match published {
-            Some(mut gate) => {
-                verdicts::follow_pins(&self.publishers(&SiteOptions::default(), download)?, &mut gate);
+            Some(opened) => {
+                let gate = opened.follow_pins(&self.publishers(&SiteOptions::default(), download)?);
                 let places = if situation.gave_site { from.mirrors } else { from.known_first() };
                 Verifier {
                     gate: gate.into_platform(self.platform()),
@@ -98,9 +97,9 @@ impl Workspace {
         self.options.named_tree().is_some() || self.application.is_some() || is_inside()
     }
 
-    /// The publisher's gate, for which the tree supplies only the fingerprint. With `or_tree`, it is `None` if the
+    /// The publisher's signatures, for which the tree supplies only the fingerprint. With `or_tree`, `None` if the
     /// tree has no signers or the site has no signatures.
-    fn under_own_root(&self, from: &Publishers<'_>, or_tree: bool) -> Result<Option<Gate>> {
+    fn under_own_root(&self, from: &Publishers<'_>, or_tree: bool) -> Result<Option<Opened>> {
         // The tree's root may have expired since it was installed; the publisher's newest must not have.
         let fingerprint = match self.root().map(|root| Trust::load(&Evidence::tree(root), None, 0)) {
             Ok(Ok(trust)) => trust.known.digest,
@@ -108,9 +107,9 @@ impl Workspace {
             _ => return Err(from.at(&from.mirrors[0]).unknown()),
         };
         let is_absent = |failure: &Failure| failure.kind == Kind::Failed || from.download == Download::Never;
-        match from.gate_of_mirrors(Some(fingerprint)) {
+        match from.open_mirrors(Some(fingerprint)) {
             Err(failure) if or_tree && is_absent(&failure) => Ok(None),
-            gate => gate.map(Some),
+            opened => opened.map(Some),
         }
     }
 }

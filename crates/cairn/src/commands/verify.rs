@@ -181,9 +181,10 @@ fn show(answer: &Answer) {
 fn show_pins(verifier: &Verifier<'_>, name: &Name) {
     let Some(package) = verifier.tree.as_ref().and_then(|tree| tree.packages.get(name)) else { return };
     for (image, digest) in package.pins().filter(|(image, _)| !package.is_lock(image)) {
-        let judged = verifier.gate.pins(name).iter().find(|pin| pin.name == image && pin.digest == digest);
+        let judged =
+            verifier.gate.pins(name).iter().find(|pin| pin.name() == image && pin.digest() == digest);
         let verdict = judged
-            .map_or("opaque: cairn.toml names no publisher for it".to_owned(), |pin| pin.verdict.summary());
+            .map_or("opaque: cairn.toml names no publisher for it".to_owned(), |pin| pin.verdict().summary());
         println!("  pins {image}@{digest}: {}", visible_line(verdict));
     }
 }
