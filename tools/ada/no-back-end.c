@@ -1,6 +1,7 @@
 /* What GNAT's front end needs from gcc, for a gnat1 that analyses and expands a unit but generates no code.
    The values are those of x86-64, as `gcc -gnatet=FILE` prints them. */
 #include <stdio.h>
+#include <sys/resource.h>
 
 /* Options and other state of gcc's.  */
 int flag_short_enums, flag_stack_check, optimize, optimize_size;
@@ -45,6 +46,17 @@ void enumerate_modes(void (*declare)(const char *name, int digits, int complex, 
 /* gigi turns the front end's tree into gcc's. Doing nothing has the effect of -gnatdH in a complete gnat1.  */
 void gigi(void) {}
 
+/* gcc raises the limit to the same size.  */
+static void enlarge_stack(void)
+{
+    const rlim_t wanted = 64 << 20;
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_STACK, &limit) == 0 && limit.rlim_cur < wanted) {
+        limit.rlim_cur = limit.rlim_max < wanted ? limit.rlim_max : wanted;
+        setrlimit(RLIMIT_STACK, &limit);
+    }
+}
+
 extern int gnat_argc;
 extern char **gnat_argv;
 void adainit(void);
@@ -56,6 +68,7 @@ int main(int argc, char **argv)
     save_argc = argc;
     save_argv = gnat_argv = argv;
     gnat_argc = 1;
+    enlarge_stack();
     adainit();
     _ada_gnat1drv();
     return 0;
