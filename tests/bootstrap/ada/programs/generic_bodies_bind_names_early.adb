@@ -11,10 +11,8 @@ procedure Generic_Bodies_Bind_Names_Early is
    procedure Traverse (A, B : Element);
 
    procedure Traverse (A, B : Element) is
-      function Which (E : Element) return String is ("formal");
-      function Which (E : Integer) return String is ("integer");
    begin
-      Line (Describe (0) & ' ' & Which (A) & ' ' & Which (Start) & Start'Img & Process (if A < B then A else B));
+      Line (Describe (0) & Start'Img & Process (if A < B then A else B));
    end Traverse;
 
    generic
