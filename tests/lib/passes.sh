@@ -3,9 +3,10 @@
 passes=tests/recorded-passes.tsv
 
 # fingerprint SUITE: a hash of its files, its `inputs`, and the definitions and digests behind what it `builds`.
-# Fails for a suite that declares neither, and so always runs.
+# Fails for a suite that declares neither, or is a security suite, and so always runs.
 fingerprint() {
     local paths packages='' name
+    ! is_security_suite "$1" || return 1
     mapfile -t paths < <(needs "$1" inputs)
     for name in $(needs "$1" builds); do
         packages+=$(set -o pipefail && "$CAIRN" graph "$name" | cut -d ' ' -f 1)$'\n' || return
