@@ -127,8 +127,8 @@ release: signing-tool
 	CAIRN=$(SIGNING_CAIRN) tools/release $(VERSION)
 
 bench: tool
-	benches/run --write
-	benches/verify
+	tools/benches/run --write
+	tools/benches/verify
 
 clean:
 	rm -rf out

@@ -5,9 +5,9 @@
 //! CAIRN_MUTATIONS=1000000 cargo test --release -p cairn-core --test mutated
 //! ```
 
-#[path = "../../../fuzz/src/seeds.rs"]
+#[path = "../../../tests/fuzz/src/seeds.rs"]
 mod seeds;
-#[path = "../../../fuzz/src/texts.rs"]
+#[path = "../../../tests/fuzz/src/texts.rs"]
 mod texts;
 
 use seeds::{Numbers, files};

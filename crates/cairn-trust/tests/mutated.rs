@@ -5,9 +5,9 @@
 //! CAIRN_MUTATIONS=1000000 cargo test --release -p cairn-trust --test mutated
 //! ```
 
-#[path = "../../../fuzz/src/lib.rs"]
+#[path = "../../../tests/fuzz/src/lib.rs"]
 mod bodies;
-#[path = "../../../fuzz/src/seeds.rs"]
+#[path = "../../../tests/fuzz/src/seeds.rs"]
 mod seeds;
 mod support;
 
@@ -19,14 +19,14 @@ use seeds::{Numbers, files};
 use support::{NOW, dispute, opinion, said, settle, vote};
 
 const OPENPGP: [&[u8]; 3] = [
-    include_bytes!("../../../fuzz/seeds/openpgp.toml"),
-    include_bytes!("../../../fuzz/seeds/openpgp.asc"),
-    include_bytes!("../../../fuzz/seeds/openpgp.sig"),
+    include_bytes!("../../../tests/fuzz/seeds/openpgp.toml"),
+    include_bytes!("../../../tests/fuzz/seeds/openpgp.asc"),
+    include_bytes!("../../../tests/fuzz/seeds/openpgp.sig"),
 ];
 const SSH: [&[u8]; 3] = [
-    include_bytes!("../../../fuzz/seeds/ssh.toml"),
-    include_bytes!("../../../fuzz/seeds/ssh.pub"),
-    include_bytes!("../../../fuzz/seeds/ssh.sig"),
+    include_bytes!("../../../tests/fuzz/seeds/ssh.toml"),
+    include_bytes!("../../../tests/fuzz/seeds/ssh.pub"),
+    include_bytes!("../../../tests/fuzz/seeds/ssh.sig"),
 ];
 
 /// What parsers stumble over.
@@ -129,7 +129,7 @@ fn mutated_statements() {
 
 #[test]
 fn mutated_snapshots() {
-    let mut seeds = files("fuzz/seeds/snapshots", "");
+    let mut seeds = files("tests/fuzz/seeds/snapshots", "");
     seeds.push(snapshot().to_bytes());
     run(&seeds, bodies::snapshot);
 }
@@ -146,7 +146,7 @@ fn mutated_signatures() {
 
 #[test]
 fn mutated_policies() {
-    let mut seeds = files("fuzz/seeds/policies", "");
+    let mut seeds = files("tests/fuzz/seeds/policies", "");
     seeds.push([bodies::RULES.as_bytes(), OPENPGP[0], SSH[0]].join(&0));
     run(&seeds, bodies::policy);
 }

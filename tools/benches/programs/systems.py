@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 HERE = Path(__file__).resolve().parent
-TREE = HERE.parents[1]
+TREE = HERE.parents[2]
 CAIRN = os.environ.get("CAIRN", str(TREE / "target/release/cairn"))
 
 
