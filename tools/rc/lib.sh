@@ -16,9 +16,14 @@ programs=$RC_WORK/programs/$(cksum <<<"$repository" | cut -d' ' -f1)
 
 # build PROGRAM...: compiles commands of the Go module into $programs.
 build() {
-    [ -e "$RC_WORK/done/get_rustc" ] || fail "$RC_WORK is not prepared; run tools/rc/prepare"
+    [ -e "$RC_WORK/done/get_llvm" ] || fail "$RC_WORK is not prepared; run tools/rc/prepare"
     mkdir -p "$programs" "$RC_WORK"/{model,objects,oracle,results,stage0}
     go build -C "$RC_PACKAGE" -buildvcs=false -o "$programs/" "${@/#/./cmd/}"
+}
+
+# Only comparisons need Debian's rustc, which Debian keeps for a few months.
+need_reference() {
+    [ -e "$RC_WORK/done/get_rustc" ] || "$repository/tools/rc/prepare" reference
 }
 
 # unprivileged COMMAND...: replaces the shell. Compilers and their programs never run as root.
