@@ -6,12 +6,15 @@
 //!  && ./configure && make
 //! ```
 //!
-//! gives `tests/files`, `contrib/win32` and `**/*.o`. Only commands in front of the
+//! excludes `*/tests/files`, and removes `contrib/win32` and `**/*.o`. Only commands in front of the
 //! first one that does more than unpack, patch, move and delete count: what is removed
 //! later may have been used. Nothing is guessed: a deletion that is written in another
 //! way is not seen, and the file wants its line in `opaque`.
 
+use cairn_core::containerfile::wildcard::glob;
 use cairn_core::containerfile::{Command, Kind, Recipe, Run};
+
+use crate::scan::BinaryFile;
 
 /// Programs that only prepare, and words of the shell that start none.
 const PREPARE: [&str; 26] = [
@@ -22,9 +25,47 @@ const PREPARE: [&str; 26] = [
 /// Words of the shell that another command follows.
 const BEFORE: [&str; 6] = ["while", "do", "if", "then", "else", "!"];
 
-/// The patterns, as an ignore file would have them.
-pub fn patterns(recipe: &Recipe) -> Vec<String> {
-    let mut found = Vec::new();
+/// What a definition deletes.
+#[derive(Debug, Default)]
+pub struct Deletions {
+    /// The patterns of `rm` and `find`, as an ignore file would have them.
+    pub removed: Vec<String>,
+    /// The patterns of `tar --exclude`.
+    pub excluded: Vec<Exclusion>,
+}
+
+/// A pattern of `tar --exclude`, read as busybox's `tar` reads it.
+///
+/// It begins at the top of the archive, before `--strip-components`, and each of its parts matches one part of a name.
+/// So `*/test` matches `llvm-22/test`, but not `llvm-22/lld/test`, as it would with GNU tar.
+#[derive(Debug)]
+pub struct Exclusion(pub String);
+
+impl Exclusion {
+    pub fn covers(&self, file: &BinaryFile) -> bool {
+        file.members().any(|name| self.matches(name.split('/')))
+    }
+
+    /// If this covers none of the files, the pattern that would: the same at a greater depth.
+    pub fn probably_meant(&self, files: &[BinaryFile]) -> Option<String> {
+        if files.iter().any(|file| self.covers(file)) {
+            return None;
+        }
+        let depth = |name: &str| {
+            (1..name.split('/').count()).find(|&depth| self.matches(name.split('/').skip(depth)))
+        };
+        let depth = files.iter().flat_map(BinaryFile::members).filter_map(depth).min()?;
+        Some(format!("{}{}", "*/".repeat(depth), self.0))
+    }
+
+    fn matches<'a>(&self, mut parts: impl Iterator<Item = &'a str>) -> bool {
+        self.0.split('/').all(|pattern| parts.next().is_some_and(|part| glob(pattern, part)))
+    }
+}
+
+/// Reads the RUN lines.
+pub fn deletions(recipe: &Recipe) -> Deletions {
+    let (mut removed, mut excluded) = (Vec::new(), Vec::new());
     let lines = recipe.stages.iter().flat_map(|stage| &stage.instructions);
     let runs = lines.filter_map(|line| match &line.kind {
         Kind::Run(run) => Some(run),
@@ -36,16 +77,19 @@ pub fn patterns(recipe: &Recipe) -> Vec<String> {
         let Some((program, arguments)) = words.split_first() else { continue };
         match program.rsplit('/').next().unwrap_or_default() {
             "rm" => {
-                found.extend(arguments.iter().filter(|word| !word.starts_with('-')).map(|word| tidy(word)))
+                removed.extend(arguments.iter().filter(|word| !word.starts_with('-')).map(|word| tidy(word)))
             }
-            "tar" => found.extend(excluded(arguments)),
-            "find" => found.extend(deleted(arguments)),
+            "tar" => excluded.extend(exclusions(arguments)),
+            "find" => removed.extend(deleted(arguments)),
             other if PREPARE.contains(&other) => {}
             _ => break,
         }
     }
-    found.retain(|pattern| !pattern.is_empty() && !pattern.contains('$'));
-    found
+    let is_known = |pattern: &String| !pattern.is_empty() && !pattern.contains('$');
+    Deletions {
+        removed: removed.into_iter().filter(is_known).collect(),
+        excluded: excluded.into_iter().filter(is_known).map(Exclusion).collect(),
+    }
 }
 
 /// The commands of a RUN as words without their quotes.
@@ -92,7 +136,7 @@ fn split(script: &str) -> Vec<Vec<String>> {
 }
 
 /// `--exclude=PATTERN` and `--exclude PATTERN`: names in the archive, with its directory.
-fn excluded(arguments: &[&str]) -> Vec<String> {
+fn exclusions(arguments: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
     for (place, word) in arguments.iter().enumerate() {
         let pattern = match word.strip_prefix("--exclude") {
@@ -100,7 +144,7 @@ fn excluded(arguments: &[&str]) -> Vec<String> {
             Some(rest) => rest.strip_prefix('='),
             None => None,
         };
-        found.extend(pattern.map(|pattern| tidy(pattern.strip_prefix("*/").unwrap_or(pattern))));
+        found.extend(pattern.map(tidy));
     }
     found
 }
@@ -132,15 +176,51 @@ mod tests {
 
     fn found(run: &str) -> Vec<String> {
         let text = format!("FROM scratch\nRUN {run}\n");
-        patterns(&cairn_core::containerfile::parse("Containerfile", &text).expect("a good recipe"))
+        let found =
+            deletions(&cairn_core::containerfile::parse("Containerfile", &text).expect("a good recipe"));
+        found.excluded.into_iter().map(|exclusion| exclusion.0).chain(found.removed).collect()
+    }
+
+    fn program(full_path: &str) -> BinaryFile {
+        BinaryFile::new(full_path, crate::file_type::Kind::Program("ELF"), 1)
+    }
+
+    #[test]
+    fn a_program_that_busybox_unpacks_does_not_count_as_excluded() {
+        let table = [
+            ("*/test", "llvm/test/a.o", true),
+            ("*/test", "llvm/lld/test/a.o", false),
+            ("*/test", "test/a.o", false),
+            ("test", "test/a.o", true),
+            ("test", "llvm/test/a.o", false),
+            ("*/*.o", "llvm/a.o", true),
+            ("*/*.o", "llvm/test/a.o", false),
+            ("*/test/a.o/more", "llvm/test/a.o", false),
+            ("*/libgo", "debian/gcc.tar!gcc/libgo/a.o", true),
+            ("*/gcc.tar", "debian/gcc.tar!gcc/libgo/a.o", true),
+        ];
+        for (pattern, name, want) in table {
+            assert_eq!(Exclusion(pattern.to_owned()).covers(&program(name)), want, "{pattern} {name}");
+        }
+    }
+
+    #[test]
+    fn a_pattern_that_only_gnu_tar_would_match_gets_a_correction() {
+        let meant = |names: &[&str]| {
+            let files: Vec<_> = names.iter().map(|name| program(name)).collect();
+            Exclusion("*/test".to_owned()).probably_meant(&files)
+        };
+        assert_eq!(meant(&["llvm/a/b/test/a.o", "llvm/lld/test/a.o"]).as_deref(), Some("*/*/test"));
+        assert_eq!(meant(&["llvm/test/a.o", "llvm/lld/test/a.o"]), None);
+        assert_eq!(meant(&["llvm/a.o"]), None);
     }
 
     #[test]
     fn what_is_removed_before_anything_runs_counts() {
         let table: &[(&str, &[&str])] = &[
             ("tar xf a.tar && rm -rf ./contrib/win32/ 'a b' x/*.o", &["contrib/win32", "a b", "x/*.o"]),
-            ("tar xf a --exclude='*/tests/files' --exclude docs; ./configure", &["tests/files", "docs"]),
-            ("tar xf a --exclude='*/tools/[!i]*'", &["tools/[^i]*"]),
+            ("tar xf a --exclude='*/tests/files' --exclude docs; ./configure", &["*/tests/files", "docs"]),
+            ("tar xf a --exclude='*/tools/[!i]*'", &["*/tools/[^i]*"]),
             ("tar xf a; find . lib -name '*.o' -delete", &["**/*.o", "lib/**/*.o"]),
             ("tar xf a; find . -name '*.o'", &[]),
             ("./configure && rm -r tests", &[]),

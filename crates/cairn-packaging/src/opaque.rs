@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 
+use crate::deletions::Deletions;
 use crate::file_type::Kind;
 use crate::opaque_list::Line;
 use crate::scan::BinaryFile;
@@ -28,13 +29,13 @@ pub struct Review {
     pub data: usize,
 }
 
-/// Holds what was `found` against the patterns `removed` before use and the list.
+/// Holds what was `found` against what is deleted before use and the list.
 ///
 /// # Errors
 ///
-/// A pattern of `removed` that means nothing.
-pub fn review(found: &[BinaryFile], removed: &[String], listed: &[Line]) -> Result<Review, BadPattern> {
-    let removed = Patterns::new(removed)?;
+/// A pattern of a deletion that means nothing.
+pub fn review(found: &[BinaryFile], deletions: &Deletions, listed: &[Line]) -> Result<Review, BadPattern> {
+    let removed = Patterns::new(&deletions.removed)?;
     let mut review = Review::default();
     let mut used = BTreeSet::new();
     let mut open: BTreeMap<&str, Vec<&BinaryFile>> = BTreeMap::new();
@@ -43,7 +44,8 @@ pub fn review(found: &[BinaryFile], removed: &[String], listed: &[Line]) -> Resu
             review.data += 1;
             continue;
         }
-        let mut explained = one.names().any(|path| removed.fit(path));
+        let mut explained = one.names().any(|path| removed.fit(path))
+            || deletions.excluded.iter().any(|exclusion| exclusion.covers(one));
         for line in listed.iter().filter(|line| one.names().any(|path| line.fits(path))) {
             used.insert(line.number);
             explained = true;
@@ -82,7 +84,7 @@ mod tests {
 
     #[test]
     fn everything_is_deleted_or_listed_or_said() {
-        let file = |path: &str, kind| BinaryFile { path: path.to_owned(), kind, bytes: 7 };
+        let file = |path: &str, kind| BinaryFile::new(path, kind, 7);
         let found = [
             file("a.o", Kind::Program("ELF")),
             file("doc/logo.png", Kind::Data("PNG")),
@@ -92,9 +94,10 @@ mod tests {
             file("tests/b", Kind::Unknown),
         ];
         let look = |removed: &[&str], listed: &str| {
-            let removed: Vec<String> = removed.iter().map(ToString::to_string).collect();
+            let removed = removed.iter().map(ToString::to_string).collect();
+            let deletions = Deletions { removed, ..Deletions::default() };
             let listed = opaque_list::parse(listed).expect("a good list");
-            let review = review(&found, &removed, &listed).expect("good patterns");
+            let review = review(&found, &deletions, &listed).expect("good patterns");
             let open = review.unexplained.iter().map(|one| format!("{}: {}", one.path, one.what));
             (open.collect::<Vec<_>>(), review.idle, review.data)
         };

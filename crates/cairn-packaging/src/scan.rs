@@ -5,9 +5,9 @@
 //! archive is told. What is found is kept as text, a line a file:
 //!
 //! ```text
-//! KIND TAB WHAT TAB SIZE TAB PATH
-//! packed  xz  1024  tests/files/bad-1-block.xz
-//! program ELF 9000  data.tar.gz!bin/tool
+//! KIND TAB WHAT TAB SIZE TAB PATH TAB FULL PATH
+//! packed  xz  1024  tests/bad.xz          xz-5.8/tests/bad.xz
+//! program ELF 9000  data.tar.gz!bin/tool  data.tar.gz!usr/bin/tool
 //! ```
 
 use std::io::{self, Cursor, Read};
@@ -24,6 +24,8 @@ pub const INSIDE: char = '!';
 pub struct BinaryFile {
     /// In the archive, without the directory that all its files are in.
     pub path: String,
+    /// The same with that directory, as `tar` lists it.
+    pub full_path: String,
     /// What it is.
     pub kind: Kind,
     /// Its length.
@@ -36,6 +38,15 @@ impl BinaryFile {
     pub fn names(&self) -> impl Iterator<Item = &str> {
         let (archive, inner) = self.path.split_once(INSIDE).unwrap_or_default();
         [self.path.as_str(), archive, inner].into_iter().filter(|name| !name.is_empty())
+    }
+
+    /// The names that `tar` sees on the way to it: that of the inner archive, if there is one, and its own.
+    pub fn members(&self) -> impl Iterator<Item = &str> {
+        self.full_path.splitn(2, INSIDE)
+    }
+
+    pub(crate) fn new(path: &str, kind: Kind, bytes: u64) -> Self {
+        BinaryFile { path: path.to_owned(), full_path: path.to_owned(), kind, bytes }
     }
 }
 
@@ -95,11 +106,12 @@ fn look(path: &str, content: &mut dyn Read, left: &mut u64) -> io::Result<Vec<Bi
     let (mut found, result) = files(&mut whole, limits, &mut inner);
     for one in &mut found {
         one.path = format!("{path}{INSIDE}{}", mem::take(&mut one.path));
+        one.full_path = format!("{path}{INSIDE}{}", mem::take(&mut one.full_path));
     }
     if result.is_err() {
         // Damaged on purpose, maybe: it is told as a whole.
         let bytes = io::copy(&mut whole, &mut io::sink())?;
-        found.push(BinaryFile { path: path.to_owned(), kind: look.kind(path), bytes });
+        found.push(BinaryFile::new(path, look.kind(path), bytes));
     }
     Ok(found)
 }
@@ -117,7 +129,7 @@ fn file(path: &str, head: &[u8], content: &mut dyn Read) -> io::Result<Vec<Binar
         look.at(&buffer[..read]);
     }
     let kind = look.kind(path);
-    let found = BinaryFile { path: path.to_owned(), kind, bytes: look.bytes() };
+    let found = BinaryFile::new(path, kind, look.bytes());
     Ok(if kind == Kind::Text { Vec::new() } else { vec![found] })
 }
 
@@ -153,8 +165,8 @@ pub fn encode(found: &[BinaryFile]) -> String {
             Kind::Packed(what) => ("packed", what),
             Kind::Unknown => ("unknown", ""),
         };
-        let path = found.path.replace(['\n', '\t'], "?");
-        format!("{kind}\t{what}\t{}\t{path}\n", found.bytes)
+        let [path, full_path] = [&found.path, &found.full_path].map(|path| path.replace(['\n', '\t'], "?"));
+        format!("{kind}\t{what}\t{}\t{path}\t{full_path}\n", found.bytes)
     };
     found.iter().map(line).collect()
 }
@@ -162,7 +174,7 @@ pub fn encode(found: &[BinaryFile]) -> String {
 /// Reads it back; `None` if it is no such list.
 pub fn decode(text: &str) -> Option<Vec<BinaryFile>> {
     let line = |line: &str| {
-        let mut fields = line.splitn(4, '\t');
+        let mut fields = line.splitn(5, '\t');
         let (kind, what) = (fields.next()?, fields.next()?);
         let known = || crate::file_type::name(what);
         let kind = match kind {
@@ -173,7 +185,12 @@ pub fn decode(text: &str) -> Option<Vec<BinaryFile>> {
             _ => return None,
         };
         let bytes = fields.next()?.parse().ok()?;
-        Some(BinaryFile { path: fields.next()?.to_owned(), kind, bytes })
+        Some(BinaryFile {
+            path: fields.next()?.to_owned(),
+            full_path: fields.next()?.to_owned(),
+            kind,
+            bytes,
+        })
     };
     text.lines().map(line).collect()
 }

@@ -4,7 +4,7 @@
 //! source's hash.
 
 use super::Finding;
-use crate::deletions;
+use crate::deletions::{Deletions, Exclusion, deletions};
 use crate::fixes::Fixes;
 use crate::new::locked;
 use crate::opaque::{Unexplained, review};
@@ -51,7 +51,9 @@ pub fn scan_all<F: Fn(u64) + Sync>(packages: &[&Package], store: &Store, start: 
 
 pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let mut sources = Sources::default();
-    let (listed, removed) = (list(package)?, deletions::patterns(&package.recipe));
+    let listed = list(package)?;
+    let deletions = deletions(&package.recipe);
+    let mut all_files = Vec::new();
     let mut idle: BTreeSet<usize> = listed.iter().map(|line| line.number).collect();
     let place = package.path_of(OPAQUE);
     let (is_list, mut general) = (is_list(package), BTreeSet::new());
@@ -64,10 +66,10 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
         };
         let bad = |bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name));
         // Released trees explain a path once for all members of a list. That still passes, with warnings.
-        let lenient = review(&found, &removed, &[&listed[..], &lines].concat()).map_err(bad)?;
+        let lenient = review(&found, &deletions, &[&listed[..], &lines].concat()).map_err(bad)?;
         general.extend(listed.iter().map(|line| line.number).filter(|number| !lenient.idle.contains(number)));
         let is_warning = lenient.unexplained.is_empty();
-        let review = review(&found, &removed, &lines).map_err(bad)?;
+        let review = review(&found, &deletions, &lines).map_err(bad)?;
         sources.data += review.data;
         for line in lines.iter().filter(|line| !review.idle.contains(&line.number)) {
             idle.remove(&line.number);
@@ -87,9 +89,11 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
             );
             Finding { is_warning, ..finding }
         }));
+        all_files.extend(found);
     }
     // A source that was not seen may have what a line is about.
     if sources.unseen.is_empty() {
+        sources.findings.extend(misplaced_exclusions(package, &deletions, &all_files));
         let hint = if is_list {
             "delete it, or begin its path with the NAME-VERSION/ that it is about"
         } else {
@@ -129,6 +133,20 @@ impl Sources {
         }
         Ok(None)
     }
+}
+
+/// A line in `opaque` can hide such a mistake, by claiming that the files are not unpacked.
+fn misplaced_exclusions(package: &Package, deletions: &Deletions, files: &[BinaryFile]) -> Vec<Finding> {
+    let warning = |exclusion: &Exclusion| {
+        let meant = exclusion.probably_meant(files)?;
+        let message = format!(
+            "--exclude='{}' leaves out no binary file: busybox's tar matches it at one depth only",
+            exclusion.0
+        );
+        let finding = finding(package.path_of(RECIPE), message, format!("write --exclude='{meant}'"));
+        Some(Finding { is_warning: true, ..finding })
+    };
+    deletions.excluded.iter().filter_map(warning).collect()
 }
 
 /// Whether a package is a list of other people's packages, which changes with every lock file.
