@@ -19,7 +19,7 @@ refuse_root() {
 
 require_prepared() {
     refuse_root
-    [ -e "$ADA_WORK/done/generate" ] || fail "$ADA_WORK is not prepared; run tools/ada/prepare"
+    [ -e "$ADA_WORK/done/build_unpatched" ] || fail "$ADA_WORK is not prepared; run tools/ada/prepare"
 }
 
 # compare_generated DIRECTORY: fails unless it holds what the original gen_il and xsnamest write.
