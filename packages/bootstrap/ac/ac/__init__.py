@@ -1,0 +1,1 @@
+"""A translator from Ada to GNU C, for bootstrapping GNAT. See docs/bootstrap/ada.md."""

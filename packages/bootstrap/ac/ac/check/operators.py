@@ -1,0 +1,136 @@
+"""Operators (RM 4.5).
+
+Predefined operators are not declared. One is assumed for each type that the operands offer and whose category has the
+operator, unless a visible declaration has the same profile and so overrides it.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+
+from ac import ir
+from ac.check import calls, static
+from ac.check.meanings import UNIVERSAL, Meaning, Meanings, any_fits, choose, common_types, contextual, describe
+from ac.errors import CompileError
+from ac.model.entities import INTEGER_KINDS, NUMERIC_KINDS, SCALAR_KINDS, Entity, Kind, Subprogram, Subtype, Type
+from ac.model.scopes import Scope
+from ac.model.standard import BOOLEAN, CHARACTER, INTEGER, NO_VALUE, STRING, UNIVERSAL_INTEGER, UNIVERSAL_REAL
+
+RELATIONAL = ("=", "/=", "<", "<=", ">", ">=")
+LOGICAL = ("and", "or", "xor", "not")
+SHORT_CIRCUIT = ("and then", "or else")
+
+
+def operation(scope: Scope, operator: str, operands: list[Meanings]) -> Meanings:
+    return operator_call(scope, operator, [("", each) for each in operands], scope.lookup(f'"{operator}"'))
+
+
+def operator_call(scope: Scope, operator: str, arguments: calls.Arguments, declared: list[Entity]) -> Meanings:
+    """The parameters of a predefined operator are Left and Right (RM 4.5(9))."""
+    operands = [meanings for _, meanings in (arguments[::-1] if arguments[0][0] == "right" else arguments)]
+    found: Meanings = []
+    overridden = set()
+    for function in declared:
+        if isinstance(function, Subprogram):
+            found += calls.call(scope, function, arguments)
+            overridden.add(function.signature)
+    if operator == "&":
+        found += concatenation(scope, operands, overridden)
+    else:
+        for type in operand_types(scope, operator, operands):
+            result = BOOLEAN.type if operator in RELATIONAL else type
+            parameters = (type, INTEGER.type) if operator == "**" else (type,) * len(operands)
+            if (*parameters, result) not in overridden:
+                build = partial(predefined, scope, operator, operands, type)
+                found.append(Meaning(result, build, preferred=type in UNIVERSAL))
+    if not found:
+        raise CompileError(f'no "{operator}" takes ({", ".join(map(describe, operands))})')
+    return found
+
+
+def operand_types(scope: Scope, operator: str, operands: list[Meanings]) -> list[Type]:
+    if operator == "**":
+        operands = operands[:1] if any_fits(scope, operands[1], INTEGER.type) else []
+    types = common_types(scope, operands)
+    offered = {each.type for meanings in operands for each in meanings}
+    if operator in ("*", "/") and offered == set(UNIVERSAL):  # 2 * 0.5 (RM 4.5.5(17))
+        return [UNIVERSAL_REAL.type]
+    if offered == {None}:  # Only literals, as in `S = "a" & "b"` inside a generic instance.
+        types = [
+            type for type in (STRING.type, CHARACTER.type) if all(any_fits(scope, each, type) for each in operands)
+        ]
+    return [type for type in types if has_operator(scope, type, operator)]
+
+
+def has_operator(scope: Scope, type: Type, operator: str) -> bool:
+    kind = scope.kind(type)
+    if operator in ("=", "/="):
+        return type is not NO_VALUE.type
+    if operator in RELATIONAL:
+        return kind in SCALAR_KINDS or kind is Kind.ARRAY and scope.kind(type.component.type) in SCALAR_KINDS
+    if operator in LOGICAL or operator in SHORT_CIRCUIT:
+        if kind is Kind.ARRAY:
+            return type.component.type.structure.is_boolean
+        return kind is Kind.MODULAR or type is UNIVERSAL_INTEGER.type or type.structure.is_boolean
+    return kind in (INTEGER_KINDS if operator in ("mod", "rem") else NUMERIC_KINDS)
+
+
+def predefined(scope: Scope, operator: str, operands: list[Meanings], type: Type, expected: Subtype) -> ir.Expression:
+    """An operation on literals takes the type of its context: for a `mod 256` type, `not 1` is 254."""
+    if operator in RELATIONAL:
+        return static.operation(BOOLEAN, operator, *[choose(scope, each, type.base) for each in operands])
+    subtype = expected.type.base if type in UNIVERSAL else type.base
+    if operator == "**":
+        values = [choose(scope, operands[0], subtype), choose(scope, operands[1], INTEGER)]
+    elif type is UNIVERSAL_REAL.type:
+        targets = [subtype if any_fits(scope, each, subtype.type) else UNIVERSAL_INTEGER for each in operands]
+        values = [static.convert(choose(scope, each, target), subtype) for each, target in zip(operands, targets)]
+    else:
+        values = [choose(scope, each, subtype) for each in operands]
+    if operator in SHORT_CIRCUIT:
+        return static.short_circuit(operator, values, subtype)
+    return static.operation(subtype, operator, *values, check_overflow=scope.check_overflow)
+
+
+def concatenation(scope: Scope, operands: list[Meanings], overridden: set[tuple[object, ...]]) -> Meanings:
+    """Either operand is an array or a component (RM 4.5.3(4)), so `'a' & 'b'` gets its type only from the context."""
+
+    def subtypes(type: Type) -> list[Subtype]:
+        return [type.base if any_fits(scope, each, type) else type.component for each in operands]
+
+    verdicts: dict[Type, bool] = {}  # Without it, a chain of n operators would take 2**n steps.
+
+    def accepts(type: Type) -> bool:
+        if type not in verdicts:
+            verdicts[type] = (
+                scope.kind(type) is Kind.ARRAY
+                and len(type.structure.indexes) == 1
+                and all(any_fits(scope, each, subtype.type) for each, subtype in zip(operands, subtypes(type)))
+                and (*(each.type for each in subtypes(type)), type) not in overridden
+            )
+        return verdicts[type]
+
+    def build(expected: Subtype) -> ir.Expression:
+        parts: list[ir.Expression] = []
+        for meanings, subtype in zip(operands, subtypes(expected.type)):
+            part = choose(scope, meanings, subtype)
+            is_chain = isinstance(part, ir.Operation) and part.operator == "&" and subtype.type is expected.type
+            parts += part.operands if is_chain and isinstance(part, ir.Operation) else [part]
+        return joined(expected.type, parts)
+
+    offered = dict.fromkeys(each.type for meanings in operands for each in meanings if each.type)
+    return [Meaning(type, build) for type in offered if accepts(type)] or [contextual(accepts, build)]
+
+
+def joined(type: Type, parts: list[ir.Expression]) -> ir.Expression:
+    """A concatenation of string and character literals is static (RM 4.9(20))."""
+    text = ""
+    for part in parts:
+        if isinstance(part, ir.String) and part.subtype.type is type:
+            text += part.value
+        elif isinstance(part, ir.Literal) and part.subtype.type.structure.is_character and part.value < 256:
+            text += chr(int(part.value))
+        else:
+            return ir.Operation(type.base, "&", parts)
+    first = parts[0].subtype if isinstance(parts[0], ir.String) else type.structure.indexes[0]
+    return ir.String(Subtype("", type, [static.range_of_length(first.range.low, len(text))]), text)

@@ -1,0 +1,1 @@
+"""Types, entities and visibility."""
