@@ -50,8 +50,8 @@ pub fn why(trust: &Trust, package: &Package, subject: &Subject) -> Option<String
     }
     let directory = format!("packages/{}", subject.name);
     Some(format!(
-        "nobody signed this definition, but others of {}: every file in {directory} and its run bit count \
-         (git status --ignored {directory})",
+        "{} has changed since it was signed, so nobody signed this definition \
+         (to find changed files and run bits: git status --ignored {directory})",
         subject.name
     ))
 }
