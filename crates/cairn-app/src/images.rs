@@ -140,6 +140,7 @@ fn download(store: &Store, registry: &RegistryClient<'_>, manifest: &Digest, par
 
 /// The manifest for this platform, below any indexes.
 fn manifest(from: &Publishers<'_>, place: &str, mut digest: Digest) -> Attempt<(Digest, Vec<u8>)> {
+    // Each level is a download, so a hostile registry must not be able to nest indexes without end.
     for _ in 0..4 {
         let bytes = indexes::download(from.store, place, digest)?;
         let Some(index) = Index::of(&Value::parse(&bytes)?)? else { return Ok((digest, bytes)) };
@@ -198,10 +199,12 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
             let mut compressed = BufReader::new(file);
             let packing = Packing::of(compressed.fill_buf()?)
                 .ok_or("a layer does not match the digest in its config")?;
+            // The limit stops a small layer from unpacking into a full disk.
             file = checked_copy(store, packing.unpack(compressed), diff_id, Builder::MAX_BYTES)?;
         }
         layers.push(canonical(from, &mut builder, file)?);
     }
+    // An image that is canonical already keeps its digest. Any other is stored converted, and found by its pin.
     if layers == parts.layers && image::read(manifest, &document).is_ok() {
         store.put_blob(&document)?;
         return Ok(pinned::record(store, &pin, from.platform, &store.put_blob(manifest)?)?);

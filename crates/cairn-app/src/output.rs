@@ -111,6 +111,8 @@ pub fn write_directory(contents: &Contents<'_>, dir: &Path) -> Result<()> {
 fn write_entry(contents: &Contents<'_>, entry: &Entry, path: &Path) -> io::Result<()> {
     match fs::symlink_metadata(path) {
         Ok(old) if old.is_dir() && entry.kind == Kind::Dir => return Ok(()),
+        // What is there may be a link from an earlier export, and writing through it could change any of the user's
+        // files.
         Ok(_) => fs::remove_file(path)?,
         Err(_) => {}
     }

@@ -74,6 +74,7 @@ impl Secrets {
                 request.env.push((name, text.ok_or(Error::NotText(id))?));
             }
         }
+        // Line by line, because a program may print a multi-line value with a prefix or other line ends.
         let lines =
             self.0.values().flat_map(|value| value.split(|byte| *byte == b'\n')).map(<[u8]>::trim_ascii);
         request.masked = lines.filter(|line| line.len() >= SHORTEST_MASKED).map(<[u8]>::to_vec).collect();
@@ -84,6 +85,7 @@ impl Secrets {
     pub(crate) fn for_child(&self) -> io::Result<Vec<(String, File)>> {
         let mut options = Vec::new();
         for (id, value) in &self.0 {
+            // Unlike an argument, a file in memory is not shown in the process list, and a crash leaves nothing behind.
             let mut file = File::from(memfd_create("secret", MemfdFlags::empty())?);
             file.write_all(value)?;
             options.push((format!("--secret=id={id},src=/proc/self/fd/{}", file.as_raw_fd()), file));

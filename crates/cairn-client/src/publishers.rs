@@ -123,6 +123,7 @@ impl Publishers<'_> {
                 Err(why) => causes.push(format!("{place}: {why}")),
             }
         }
+        // A refusal of trust is reported before any other, because only the others let old signatures stand in.
         let refusal = refusals.into_iter().min_by_key(|refusal| refusal.kind != Kind::Untrusted);
         Err(Unanswered { refusal, causes })
     }

@@ -79,6 +79,7 @@ impl Settings {
 
     /// The publisher that an image's name is under, and the rest of the name.
     pub fn publisher_of(&self, name: &str) -> Option<(&str, String)> {
+        // In reverse order a longer address comes before its prefix, so the most specific publisher wins.
         self.publishers.keys().rev().find_map(|address| Some((address.as_str(), pins::below(address, name)?)))
     }
 
@@ -151,6 +152,7 @@ impl Settings {
                     }
                 }
             }
+            // A misspelled [publishers] must not leave every pin unjudged.
             _ => return Err("expected one of name, file, target, args, locks, publishers, unvouched"),
         }
         Ok(())

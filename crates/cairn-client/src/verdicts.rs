@@ -29,6 +29,7 @@ pub fn judge<'p>(
             judged.entry(package.name.clone()).or_default().push(
                 match (&gates[address], pins::package(&path)) {
                     (None, _) => Publisher::new(&from.state, address).unsigned_pin(name, digest),
+                    // Left unjudged, an odd path would be a way to use the publisher's name without its signatures.
                     (Some(_), None) => {
                         Pin::refused(name, digest, "its publisher has no package of that name")
                     }

@@ -24,6 +24,7 @@ const STRAY_BYTES: usize = 16;
 
 /// Shows a new or changed file that lies inside `depth` archives.
 pub fn files(out: &Review<'_>, path: &str, old: Option<&[u8]>, new: &[u8], depth: usize) -> Result<()> {
+    // A payload can hide in an archive among the test data. The limit stops an archive that contains itself.
     if depth < MAX_DEPTH && is_archive(new) && inner_archive(out, path, old, new, depth)? {
         return Ok(());
     }
@@ -75,6 +76,7 @@ fn diff(out: &Review<'_>, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<
     };
     on_disk(out, [old, new], |files| {
         let mut diff = Command::new("diff");
+        // Without -a, one zero byte would reduce the whole change to "Binary files differ".
         diff.args(["-au", "--label", &format!("a/{path}"), "--label", &format!("b/{path}")]);
         Ok(program::differences(diff.args(files))?.unwrap_or_default())
     })
@@ -154,6 +156,7 @@ pub fn archives(out: &Review<'_>, prefix: &str, old: &Archive, new: &Archive, de
     Ok(())
 }
 
+/// An archive can have one name twice. The last entry wins when it is unpacked, so each is shown.
 pub fn name((path, earlier): &Key) -> String {
     let path = if path.is_empty() { ".".to_owned() } else { escaped(path) };
     if *earlier == 0 { path } else { format!("{path} (entry {} of that name)", earlier + 1) }

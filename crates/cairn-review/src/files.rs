@@ -19,6 +19,7 @@ pub fn show(out: &Review<'_>, package: &Package, old: &str, new: &str) -> Result
         show_entry(out, &package.path_of(path), was, is)?;
     }
     let recipe = package.path_of(&package.containerfile.path);
+    // The addresses come from the Containerfile on the disk, which must still be the one that will be signed.
     if !new.sources.iter().eq(package.needs.sources.keys()) {
         return Err(changed_meanwhile(&recipe));
     }

@@ -72,6 +72,7 @@ fn build(rules: &[&'static Rule]) -> Program {
     let mut program = vec![load(ARCH), jump(libc::BPF_JEQ, NATIVE, 0, 1), skip(1), skip(wide.len())];
     program.extend(wide);
     program.push(jump(libc::BPF_JEQ, I386, 1, 0));
+    // Call numbers differ between architectures, so a third one would slip past both tables: see seccomp(2).
     program.push(give(libc::SECCOMP_RET_KILL_PROCESS));
     program.extend(narrow);
     program

@@ -29,6 +29,7 @@ use crate::step::Step;
 use crate::sys::{self, Forked};
 use crate::work_dir::Workplace;
 
+/// Every run has a network namespace of its own, even one that may use the network: see [`crate::network`].
 const NAMESPACES: i32 = libc::CLONE_NEWNS
     | libc::CLONE_NEWPID
     | libc::CLONE_NEWIPC
@@ -148,6 +149,7 @@ fn listen(
     loop {
         if !wait(socket, deadline, log).map_err(|errno| isolation("read from the sandbox", errno))? {
             heard.fatal = request.limits.seconds.map(Violation::Timeout);
+            // The kernel ends every process of a PID namespace when its first one dies.
             let _ = pidfd_send_signal(init, Signal::KILL);
             return Ok(heard);
         }

@@ -118,6 +118,8 @@ impl<'a> CallHandler<'a> {
                 self.noted = Noted::Call(rule);
                 Answer::Error(Errno::PERM)
             }
+            // The command can change its memory after init has read it (seccomp_unotify(2)), so no access is ever
+            // decided from an address.
             InterceptedCall::Address { arg } => {
                 self.note_address(call, call.arg(arg), call.arg(arg + 1));
                 Answer::Continue

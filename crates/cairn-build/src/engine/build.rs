@@ -79,6 +79,7 @@ impl Package<'_> {
         let Some(image) = image else { return Ok(None) };
         let record = BuildRecord {
             engine: "remote".to_owned(),
+            // This origin keeps the image out of every vote, which must rest on a build of the signer's own.
             origin: Origin::Remote,
             ..self.record(&image.config, image.manifest, image.config_digest, &image.layers, started)
         };

@@ -42,6 +42,7 @@ impl Build<'_> {
         let link = is_linked(&at.step.op);
         let mut key = Key::new("copy 1");
         key.number(at.output as u64).number(link.into());
+        // `--link` makes the result independent of the files below, so they stay out of its key.
         if !link {
             key.digests(&files.chain.ids());
         }

@@ -66,6 +66,8 @@ impl Build<'_> {
     ) -> Result<(), Cause> {
         let request = self.request(at, op, files)?;
         let old = request.legacy_key();
+        // The first release's sandbox showed a command other things, so its results are kept only if they gave the
+        // recorded image. That spares an upgraded store hours of bootstrap.
         let key = if self.is_proven(&old)? { old } else { request.key() };
         let (key, caches) = self.kept_caches(op, key)?;
         let below = self.package.engine.trees.view(&request.chain)?;
@@ -77,9 +79,11 @@ impl Build<'_> {
         let view = self.package.engine.trees.view(&files.chain)?;
         let (uid, gid) = users::resolve(&op.user, &view)?;
         let mut env = op.env.clone();
+        // As under runc, HOME comes from the image's /etc/passwd unless the definition sets it.
         if !env.iter().any(|(name, _)| name == "HOME") {
             env.push(("HOME".to_owned(), users::home(uid, &view)?));
         }
+        // A definition alone cannot ask for a network: the user must have allowed it, too.
         let network = op.wants_network && self.package.engine.options.network;
         if network {
             env.extend(self.package.engine.options.proxies.clone());
@@ -232,6 +236,7 @@ impl Build<'_> {
         request: &cairn_sandbox::Request,
     ) -> Result<Outcome, Cause> {
         let mut outcome = cairn_sandbox::run(request)?;
+        // In a package they stay an error, because what they have written by now depends on timing.
         if self.package.source.application.is_some()
             && let Some(Violation::LeftProcesses(names)) = &outcome.reason
         {

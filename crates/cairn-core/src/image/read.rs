@@ -50,11 +50,13 @@ pub fn read(manifest_bytes: &[u8], config_bytes: &[u8]) -> Result<Image, Error> 
         return Err(Error::LayerCount { layers: layers.len(), diff_ids: diff_ids.len() });
     }
     for (index, (layer, diff_id)) in layers.iter().zip(diff_ids).enumerate() {
+        // A diff ID is the hash of the uncompressed layer (OCI image specification), and ours are never compressed.
         if layer.digest != diff_id {
             return Err(Error::WrongLayer { index, layer: layer.digest, diff_id });
         }
     }
     let history = config.history.iter().filter(|entry| !entry.empty_layer).count();
+    // Engines pair each history entry that is not empty with the next layer.
     if !config.history.is_empty() && history != layers.len() {
         return Err(Error::HistoryCount { history, layers: layers.len() });
     }
@@ -108,6 +110,7 @@ fn read_manifest(manifest: &Value) -> Result<(Digest, u64, Vec<Layer>), Error> {
         return Err(members.problem("layers", format!("more than {MAX_LAYERS}")));
     }
     members.take("annotations");
+    // An unknown member could mean something to an engine, so it is refused instead of ignored.
     members.nothing_else()?;
     let layers = list.iter().map(|layer| descriptor("manifest.layers", Some(layer), LAYER_TYPE));
     Ok((config.digest, config.size, layers.collect::<Result<_, _>>()?))

@@ -73,6 +73,7 @@ fn number(size: u64) -> Value {
     Value::Number(i64::try_from(size).expect("no file is longer than 2^63 bytes"))
 }
 
+/// The members stand in the order of the fields in BuildKit's Go structs, because the digest depends on it.
 fn config_document(config: &Config, layers: &[Layer]) -> Value {
     let diff_ids = list(layers.iter().map(|layer| layer.digest.to_string().into()).collect());
     let mut members = vec![("architecture", config.architecture.as_str().into())];

@@ -30,6 +30,7 @@ pub fn parse_image(text: &str) -> Result<ImageRef, String> {
         }
         return Ok(ImageRef::Digest { name: name.to_owned(), digest });
     }
+    // A tag is refused because it can move, and the same definition would then give another image.
     Name::from_str(text).map(ImageRef::Package).map_err(|_| {
         "scratch, an earlier stage, a package as core/gcc, or an image pinned as NAME@sha256:…".to_owned()
     })

@@ -135,6 +135,7 @@ impl<R: Read> Reader<R> {
             } else {
                 Rules::check(&entry)?;
             }
+            // Writing the entry again and comparing the bytes catches every other spelling, without a list of them.
             if self.accept == Strictness::Canonical {
                 let mut canonical = Vec::with_capacity(self.raw.len());
                 header::encode(&entry, &mut canonical);
@@ -247,6 +248,7 @@ impl<R: Read> Reader<R> {
     /// The name in the header itself, with ustar's prefix.
     fn name(&self, block: &Block) -> Vec<u8> {
         let name = text(&block[..100]);
+        // GNU's own format has another magic, and keeps other fields where POSIX has the prefix.
         let prefix = if &block[257..263] == b"ustar\0" { text(&block[345..500]) } else { b"" };
         if prefix.is_empty() { name.to_vec() } else { [prefix, b"/", name].concat() }
     }
@@ -275,6 +277,7 @@ impl<R: Read> Reader<R> {
                 return Err(ReadError::Type { offset: self.start, kind: other as char });
             }
         };
+        // Some readers skip that many bytes and others read them as the next header, which hides entries.
         if size != 0 && !matches!(kind, Kind::File { .. }) && self.accept != Strictness::Archive {
             return Err(self.problem("a size on something that is not a file"));
         }
@@ -305,6 +308,7 @@ impl<R: Read> Reader<R> {
 
     fn octal(&self, name: &'static str, field: &[u8]) -> Result<u64, ReadError> {
         let refuse = || ReadError::Number { offset: self.start, field: name, value: lossy(field) };
+        // The high bit marks GNU tar's base-256 numbers, which POSIX does not have.
         if field[0] & 0x80 != 0 {
             let binary = (self.accept == Strictness::Archive).then(|| base_256(field)).flatten();
             return binary.ok_or_else(refuse);

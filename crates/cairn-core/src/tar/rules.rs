@@ -78,6 +78,7 @@ impl Rules {
     pub(super) fn admit(&mut self, entry: &Entry) -> Result<(), Violation> {
         Self::check(entry)?;
         let path = || lossy(&entry.path);
+        // Any other target could be a file outside the layer, which unpacking would then bring into the image.
         if let Kind::Hardlink { target } = &entry.kind
             && self.seen.get(target) != Some(&Seen::Other)
         {
@@ -92,6 +93,7 @@ impl Rules {
             Kind::Whiteout => Seen::Deleted,
             _ => Seen::Other,
         };
+        // A second entry could replace a checked directory with a link, and readers differ in which one wins.
         if self.seen.insert(entry.path.clone(), seen).is_some() {
             return Err(Violation::Duplicate { path: path() });
         }
@@ -102,6 +104,7 @@ impl Rules {
         Ok(())
     }
 
+    /// Stops the classic escape from a tar archive: a link `a` that points outside, followed by a file `a/b`.
     fn check_parent(&self, entry: &Entry) -> Result<(), Violation> {
         let Some(slash) = entry.path.iter().rposition(|byte| *byte == b'/') else {
             return Ok(());

@@ -79,6 +79,7 @@ fn borrow_device(dev: &OwnedFd, name: &CStr, major: u32, minor: u32) -> Result<(
     let mut path: Text<32> = Text::new();
     path.push(b"/dev/").push(name.to_bytes());
     let view = clone_mount(CWD, path.as_c_str())?;
+    // If the host's /dev/null has been replaced by a file, the build must not read or fill that.
     if fstat(&view)?.st_rdev != makedev(major, minor) {
         return Err(Errno::NODEV);
     }

@@ -41,6 +41,7 @@ pub fn receive(
     let bytes = cairn_fetch::image::pull(store, places, &permit.image(), report)?;
     let image = layout::image(store, &permit.image()).map_err(doing(format!("read {}", subject.name)))?;
     let platform = format!("{}/{}", image.config.os, image.config.architecture);
+    // The platform in the votes is only the signers' word, and the record below would repeat it.
     if platform != subject.platform.as_str() {
         return Err(Failure::failed(format!("the image of {} is for {platform}", subject.name)));
     }
@@ -53,6 +54,7 @@ pub fn receive(
         layers: image.layers.iter().map(|layer| layer.digest).collect(),
         platform,
         engine: "import".to_owned(),
+        // Never `Built`, or a download could become this machine's vote.
         origin: if permit.verdict().is_trusted() { Origin::Pulled } else { Origin::Unvouched },
         finished: 0,
         milliseconds: 0,

@@ -106,6 +106,8 @@ impl Workspace {
             Ok(Err(_)) if or_tree => return Ok(None),
             _ => return Err(from.at(&from.mirrors[0]).unknown()),
         };
+        // A site whose signatures are refused is not absent: falling back to the tree would hide an attack, or bad
+        // news.
         let is_absent = |failure: &Failure| failure.kind == Kind::Failed || from.download == Download::Never;
         match from.open_mirrors(Some(fingerprint)) {
             Err(failure) if or_tree && is_absent(&failure) => Ok(None),
@@ -121,6 +123,7 @@ impl Verifier<'_> {
             (Some(_), None) => self.name_in_tree(image)?,
             _ => self.signed_name(image)?,
         };
+        // The verdict is on the current image, and must not be taken for one on whatever an older tag serves.
         if let Some(subject) = self.gate.subject(&name)
             && let Some(tag) = outdated_tag(image, &subject.version)
         {
@@ -156,6 +159,7 @@ impl Verifier<'_> {
         let gate = &self.gate;
         let in_index = |digest| self.images_in(image, name, digest)?.remove(&gate.platform());
         let pinned = image.digest.map(|digest| in_index(digest).unwrap_or(digest));
+        // The permit is for the current image, so somebody who asked for another digest must not be handed that one.
         if let Some(pinned) = pinned.filter(|pinned| gate.recorded().get(name) != Some(pinned)) {
             return Err(Failure::new(
                 Kind::Untrusted,

@@ -71,6 +71,7 @@ impl Verifier<'_> {
             return Ok(current);
         }
         let tag = image.tag.as_deref().unwrap_or("latest");
+        // Nobody signs a tag. Whoever controls the site can move it, and an engine would then run other bytes.
         let served = match self.offline {
             true => Err("--offline was given".to_owned()),
             false => indexes::served(self.workspace.store()?, image, tag),
