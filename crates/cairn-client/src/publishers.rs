@@ -9,10 +9,8 @@ use cairn_core::reference::url;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_fetch::image::evidence;
-use cairn_trust::gate::{Bases, Gate, Opened};
+use cairn_trust::gate::{Gate, Opened};
 use cairn_trust::publisher::Publisher;
-
-use crate::indexes::Documents;
 
 /// When signatures are downloaded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -65,7 +63,7 @@ impl Publishers<'_> {
         Ok(Some(self.open_address(address, root)?.follow_pins(self)))
     }
 
-    fn open_address(&self, address: &str, root: Option<Digest>) -> Result<Opened> {
+    pub(crate) fn open_address(&self, address: &str, root: Option<Digest>) -> Result<Opened> {
         let publisher = Publisher::new(&self.state, address);
         if self.download == Download::Never {
             return publisher.offline(root, self.now);
@@ -160,27 +158,6 @@ impl Publishers<'_> {
             }
         }
         places
-    }
-}
-
-impl Bases for Publishers<'_> {
-    fn open(&self, address: &str, root: Digest) -> Result<Opened> {
-        // A fingerprint that somebody else chose must not become the one that this user trusts for the address.
-        let state = match Publisher::new(&self.state, address).is_known() {
-            true => self.state.clone(),
-            false => self.state.join("bases").join(root.hex()),
-        };
-        let download = Download::IfPossible.unless(self.download == Download::Never);
-        Publishers { state, mirrors: self.mirrors.clone(), download, ..*self }
-            .open_address(address, Some(root))
-    }
-
-    fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>> {
-        Documents::of(self, name).index(digest)
-    }
-
-    fn warn_unchecked(&self, package: &str, why: &Failure) {
-        self.report.warn(&format!("the pins of {package} are not checked: {}", why.line()));
     }
 }
 

@@ -3,14 +3,15 @@
 use std::collections::BTreeMap;
 
 use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
+use cairn_core::failure::{Failure, Result};
 use cairn_core::report::Report;
 use cairn_core::tree::{Name, Package};
-use cairn_trust::gate::{Accept, Bases, Gate, Permit};
+use cairn_trust::gate::{Accept, Bases, Gate, Opened, Permit};
 use cairn_trust::pins::{self, Pin};
 use cairn_trust::publisher::Publisher;
 
-use crate::publishers::Publishers;
+use crate::indexes::Documents;
+use crate::publishers::{Download, Publishers};
 use crate::settings::Settings;
 
 /// Judges every pin of these packages that is under the name of a recorded publisher.
@@ -39,6 +40,27 @@ pub fn judge<'p>(
         }
     }
     Ok(judged)
+}
+
+impl Bases for Publishers<'_> {
+    fn open(&self, address: &str, root: Digest) -> Result<Opened> {
+        // A fingerprint that somebody else chose must not become the one that this user trusts for the address.
+        let state = match Publisher::new(&self.state, address).is_known() {
+            true => self.state.clone(),
+            false => self.state.join("bases").join(root.hex()),
+        };
+        let download = Download::IfPossible.unless(self.download == Download::Never);
+        Publishers { state, mirrors: self.mirrors.clone(), download, ..*self }
+            .open_address(address, Some(root))
+    }
+
+    fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>> {
+        Documents::of(self, name).index(digest)
+    }
+
+    fn warn_unchecked(&self, package: &str, why: &Failure) {
+        self.report.warn(&format!("the pins of {package} are not checked: {}", why.line()));
+    }
 }
 
 /// Asks the gate about one pin, and downloads its index if the gate needs that.
