@@ -48,6 +48,11 @@ UNSUPPORTED = {
         'package Q is type R is null record; function "=" (A, B : R) return Boolean is (False); end Q;'
         "X : array (1 .. 2) of Q.R; B : Boolean := X = X;"
     ),
+    "formal derived type": "generic type T is new Integer; package G is end G; package I is new G (Integer);",
+    "private subprogram that overrides a visible one": (
+        "package Q is type T is (A); procedure F (X : T) is null; end Q;"
+        "package R is type U is new Q.T; private procedure F (X : U) is null; end R;"
+    ),
     "attribute width": "X : Integer := Integer'Width;",
     "attribute Value of this type": 'X : Float := Float\'Value ("1.0");',
     "image of a real number, a wide character or a composite value": "X : String := Float'Image (1.0);",

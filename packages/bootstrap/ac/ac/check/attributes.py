@@ -155,7 +155,7 @@ def of_subtype(name: str, subtype: Subtype) -> ir.Expression:
     if name == "modulus":
         return static.universal(structure.high + 1)
     if name == "digits":
-        return static.universal(standard.FLOAT_DIGITS[structure.bits])
+        return static.universal(structure.digits)
     raise unsupported(f"attribute {name}")
 
 

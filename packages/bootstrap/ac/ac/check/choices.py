@@ -41,7 +41,8 @@ def test(scope: Scope, operand: ir.Expression, choice: syntax.Expression) -> ir.
     if subtypes.is_range(scope, choice):
         return belongs(operand, subtypes.discrete(scope, choice, type.base))
     meanings = expressions.interpret(scope, choice)
-    if type.kind is Kind.RECORD or scope.kind(type) is Kind.PRIVATE:  # These use a declared "=" (RM 4.5.2(28.1)).
+    is_limited = type.is_limited_private and scope.kind(type) is Kind.PRIVATE
+    if type.kind is Kind.RECORD or is_limited:  # Only these use a declared "=" (RM 4.5.2(28.1)).
         return choose(scope, operators.operation(scope, "=", [[typed(operand)], meanings]), BOOLEAN)
     value = choose(scope, meanings, type.base) if any_fits(scope, meanings, type) else choose_kind(scope, meanings)
     return static.operation(BOOLEAN, "=", operand, value)

@@ -9,7 +9,7 @@ from __future__ import annotations
 from functools import cache
 
 from ac.check import declarations, expressions, names, representation, subprograms, subtypes
-from ac.errors import CompileError
+from ac.errors import CompileError, unsupported
 from ac.model.entities import Generic, Package, Subprogram
 from ac.model.scopes import OPERATOR_SYMBOLS, Scope, serials
 from ac.parse import syntax
@@ -118,6 +118,8 @@ def bind(outer: Scope, inner: Scope, generic: Generic, associations: list[syntax
                     bind_object(outer, inner, name, formal, actual(name))
             case syntax.Subprogram():
                 bind_subprogram(outer, inner, formal, actual(formal.name))
+            case syntax.Type(definition=syntax.Derived()):
+                raise unsupported("formal derived type")
             case syntax.Type(name=name):
                 inner.declare(subtypes.mark(outer, required(name, actual(name))), name)
             case syntax.Instance(name=name):

@@ -45,9 +45,13 @@ def iterate(scope: Scope, tree: syntax.Iteration, body: Body) -> ir.Statement:
     parameter = Object(tree.name, subtype.type.base, "constant")
     scope.declare(parameter)
     inside = body()
+    bounds = subtype.range
     if subtype.predicates:  # RM 5.5(9)
-        inside = [ir.If([(choices.belongs(names.reference(parameter), subtype), inside)])]
-    return ir.For(parameter, subtype.range, tree.reverse, inside)
+        test = choices.belongs(names.reference(parameter), subtype)
+        inside = [ir.If([(test, inside)])]
+        if parts := static.intervals(test):
+            bounds = ir.Range(ir.Literal(subtype, parts[0][0]), ir.Literal(subtype, parts[-1][1]))
+    return ir.For(parameter, bounds, tree.reverse, inside)
 
 
 def over_elements(scope: Scope, tree: syntax.Iteration, body: Body) -> ir.Statement:

@@ -76,6 +76,9 @@ def choose(scope: Scope, meanings: Meanings, expected: Subtype) -> ir.Expression
     fitting = [each for each in meanings if fits(scope, each, expected.type)]
     if not fitting:
         raise CompileError(f"expected {expected.type.name or 'an anonymous type'}, found {describe(meanings)}")
+    if len(fitting) > 1 and expected.type not in UNIVERSAL:
+        # In `X : T := 2 + 2`, the operator is T's, so a declared "+" for T overrides it.
+        fitting = [each for each in fitting if each.type not in UNIVERSAL]
     return only(fitting).build(expected)
 
 

@@ -126,11 +126,12 @@ def joined(type: Type, parts: list[ir.Expression]) -> ir.Expression:
     """A concatenation of string and character literals is static (RM 4.9(20))."""
     text = ""
     for part in parts:
-        if isinstance(part, ir.String) and part.subtype.type is type:
+        if isinstance(part, ir.String) and part.subtype.type is type and part.value:
             text += part.value
         elif isinstance(part, ir.Literal) and part.subtype.type.structure.is_character and part.value < 256:
             text += chr(int(part.value))
         else:
             return ir.Operation(type.base, "&", parts)
-    first = parts[0].subtype if isinstance(parts[0], ir.String) else type.structure.indexes[0]
+    slides = type.structure.is_constrained or not isinstance(parts[0], ir.String)
+    first = type.structure.indexes[0] if slides else parts[0].subtype
     return ir.String(Subtype("", type, [static.range_of_length(first.range.low, len(text))]), text)

@@ -51,18 +51,24 @@ def completed_by(scope: Scope, body: Subprogram) -> Subprogram | None:
 def refuse_homograph(scope: Scope, subprogram: Subprogram) -> None:
     """`F (X : Formal)` and `F (X : Integer)` get the same profile in an instance for Integer (RM 8.3(26))."""
     for each in scope.declared_here(subprogram.name):
-        if isinstance(each, Subprogram) and each.signature == subprogram.signature and not each.inherited:
+        if not isinstance(each, Subprogram) or each.signature != subprogram.signature:
+            continue
+        if not each.inherited:
             raise unsupported(f"two subprograms named {each.name} with the same profile")
+        if scope.in_specification and not scope.in_visible_part and scope.exports(each):
+            raise unsupported("private subprogram that overrides a visible one")
 
 
 def declare(scope: Scope, subprogram: Subprogram) -> None:
     scope.define(subprogram)
     if not (subprogram.alias or subprogram.expand):
         scope.output.append(ir.Declare(subprogram))
-    if scope.in_specification:  # RM 3.2.3(6)
+    if scope.in_specification:  # It is primitive, and overrides an inherited homograph (RM 3.2.3(6-7)).
+        key = subprogram.name, subprogram.signature
         used = [*(each.subtype for each in subprogram.parameters), subprogram.result or NO_VALUE]
         for type in dict.fromkeys(each.type for each in used if each.type.package is scope.owner):
-            type.primitives.append(subprogram)
+            kept = [each for each in type.primitives if (each.name, each.signature) != key]
+            type.primitives = [*kept, subprogram]
     if subprogram.name == '"="' and subprogram.result and subprogram.result.type is BOOLEAN.type:  # RM 6.6(6)
         inequality = Subprogram('"/="', subprogram.parameters, BOOLEAN, abstract=subprogram.abstract)
         inequality.expand = lambda values: static.operation(BOOLEAN, "not", calls.invoke(subprogram, values))

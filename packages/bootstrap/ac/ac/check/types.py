@@ -35,7 +35,7 @@ def type_declaration(scope: Scope, tree: syntax.Type) -> None:
         first = Subtype(tree.name, Type(tree.name, Structure(Kind.PRIVATE), package))
         scope.declare(first)
     if isinstance(tree.definition, syntax.Private):
-        first.type.private_in = first.type.package
+        first.type.private_in, first.type.is_limited_private = first.type.package, tree.definition.limited
     elif isinstance(tree.definition, syntax.Record):
         first.type.structure = Structure(Kind.RECORD, record=record(scope, tree.discriminants, tree.definition))
     elif not isinstance(tree.definition, syntax.Incomplete):
@@ -82,9 +82,11 @@ def define(scope: Scope, first: Subtype, tree: syntax.Definition) -> None:
             if high & (high + 1) and high >= 2**31:
                 raise unsupported("large modulus that is not a power of two")
             type.structure = Structure(Kind.MODULAR, size_for(high), 0, high)
-        case syntax.FloatingPoint(digits):
-            wanted = expressions.static_integer(scope, digits)
-            type.structure = standard.floating(32 if wanted <= 6 else 64 if wanted <= 15 else 128)
+        case syntax.FloatingPoint(digits, real_range):
+            type.structure = standard.floating(expressions.static_integer(scope, digits))
+            if isinstance(real_range, syntax.Range):
+                ends = [expressions.resolve_alone(scope, each) for each in (real_range.low, real_range.high)]
+                first.ranges = [ir.Range(*(static.convert(each, first) for each in ends))]
         case syntax.Array():
             array(scope, first, tree)
         case syntax.Access(syntax.Profile() as profile):
@@ -116,7 +118,7 @@ def array(scope: Scope, first: Subtype, tree: syntax.Array) -> None:
         indexes = [subtypes.elaborated(scope, subtypes.discrete(scope, each)) for each in tree.indexes]
         first.ranges = [each.range for each in indexes]
     component = subtypes.definite(subtypes.indication(scope, tree.component))
-    first.type.structure = Structure(Kind.ARRAY, indexes=indexes, of=component)
+    first.type.structure = Structure(Kind.ARRAY, indexes=indexes, is_constrained=not marks, of=component)
 
 
 def record(scope: Scope, discriminants: list[syntax.Object], tree: syntax.Record) -> Record:

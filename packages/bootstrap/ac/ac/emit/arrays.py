@@ -232,7 +232,7 @@ def fill(c: File, target: View, aggregate: ir.ArrayAggregate, outer: list[Term])
         put(plus(first, offset), each)
     if aggregate.has_others:
         # The named choices overwrite these components, unless evaluating them too often could be noticed.
-        is_harmless = isinstance(aggregate.others, ir.Literal | ir.Null | ir.Reference | ir.ArrayAggregate | None)
+        is_harmless = isinstance(aggregate.others, ir.Literal | ir.Null | ir.Reference | None)
         taken = [] if is_harmless else [terms(c, part) for part, _ in aggregate.named]
         unless = "".join(f" if (@ < {low} || @ > {high})" for low, high in taken)
         repeat(plus(first, len(aggregate.positional)), last, aggregate.others, unless)
@@ -259,7 +259,7 @@ def minus(left: Term, right: Term) -> Term:
 
 
 def concatenation(c: File, value: ir.Operation) -> View:
-    """The lower bound is that of the first operand that is not null, or else of the last (RM 4.5.3(5-7))."""
+    """RM 4.5.3(5-7). `S (3 .. 4) & "x"` starts at 3, unless the type is constrained. Null operands do not count."""
     type = value.subtype.type
     first = term(c, type.structure.indexes[0].range.low)
     parts = [
@@ -270,8 +270,9 @@ def concatenation(c: File, value: ir.Operation) -> View:
     ]
     lengths = [c.once("i64", str(count(each.bounds))) for each in parts]
     lows = "".join(f"{length} ? {each.bounds[0][0]} : " for each, length in zip(parts[:-1], lengths))
-    low = c.save("i64", f"{lows}{parts[-1].bounds[0][0]}")
-    result = temporary(c, type, [(low, c.save("i64", f"{low} + {' + '.join(lengths)} - 1"))])
+    (last_low, last_high), total = parts[-1].bounds[0], c.save("i64", " + ".join(lengths))
+    low = c.save("i64", f"{total} ? {first} : {last_low}" if type.structure.is_constrained else f"{lows}{last_low}")
+    result = temporary(c, type, [(low, c.save("i64", f"{total} ? {low} + {total} - 1 : {last_high}"))])
     end, step = c.save("char *", result.data), storage.size(c, type.component)
     for each, length in zip(parts, lengths):
         c.write(f"{end} = __builtin_memcpy({end}, {each.data}, {length} * {step}) + {length} * {step};")
@@ -292,6 +293,8 @@ def logical(c: File, value: ir.Operation) -> View:
 def equal(c: File, type: Type, left: View, right: View) -> str:
     """The bounds may differ: only the lengths and the components count (RM 4.5.2(18-23))."""
     same_lengths = " && ".join(f"{length(a)} == {length(b)}" for a, b in zip(left.bounds, right.bounds))
+    if len(left.bounds) > 1:  # All null arrays are equal.
+        same_lengths = f"({same_lengths} || !({count(left.bounds)} + {count(right.bounds)}))"
     if type.component.type.kind in DISCRETE_KINDS:
         return f"({same_lengths} && !__builtin_memcmp({left.data}, {right.data}, {size(c, type, left.bounds)}))"
     result, counter = c.save("u8", same_lengths), c.fresh("i")

@@ -49,6 +49,8 @@ class Structure:
     literals: list[str] = field(default_factory=list)
     is_character: bool = False
     indexes: list[Subtype] = field(default_factory=list)
+    is_constrained: bool = False  # An array type whose definition has bounds.
+    digits: int = 0
     of: Subtype | None = None  # The component subtype or the designated subtype.
     profile: Subprogram | None = None
     record: Record | None = None
@@ -66,6 +68,7 @@ class Type:
         self.structure = structure
         self.package = package  # The one whose specification declares it, and its primitive subprograms.
         self.private_in: Package | None = None  # The one in whose private part the structure is visible.
+        self.is_limited_private = False
         self.primitives: list[Subprogram | EnumerationLiteral] = []
         self.early_subtypes: list[Subtype] = []  # Declared before the completion, whose constraint they get.
         self.base = Subtype(name, self)

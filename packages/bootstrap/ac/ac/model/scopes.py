@@ -119,6 +119,9 @@ class Scope:
     def declared_here(self, name: str) -> list[Entity]:
         return [each.entity for each in self.names.get(name, ())]
 
+    def exports(self, entity: Entity) -> bool:
+        return self.owner is not None and entity in exported.get(entity.name, {}).get(self.owner, ())
+
     def add_library_unit(self, parent: Entity, name: str, unit: Entity) -> None:
         if (parent, unit) not in self.withed.get(name, ()):
             self.withed = self.withed | {name: (*self.withed.get(name, ()), (parent, unit))}

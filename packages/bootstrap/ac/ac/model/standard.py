@@ -19,7 +19,6 @@ ATTRIBUTES = {
     "storage_unit": 8,
     "word_size": 64,
 }
-FLOAT_DIGITS = {32: 6, 64: 15, 128: 18}
 
 CONTROL_CHARACTERS = """nul soh stx etx eot enq ack bel bs ht lf vt ff cr so si
     dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us"""
@@ -52,10 +51,10 @@ def signed(bits: int) -> Structure:
     return Structure(Kind.SIGNED, bits, -(2 ** (bits - 1)), 2 ** (bits - 1) - 1)
 
 
-def floating(bits: int) -> Structure:
-    mantissa, exponent = {32: (24, 128), 64: (53, 1024), 128: (64, 16384)}[bits]
+def floating(digits: int) -> Structure:
+    bits, mantissa, exponent = (32, 24, 128) if digits <= 6 else (64, 53, 1024) if digits <= 15 else (128, 64, 16384)
     largest = (1 << exponent) - (1 << exponent - mantissa)
-    return Structure(Kind.FLOAT, bits, -largest, largest)
+    return Structure(Kind.FLOAT, bits, -largest, largest, digits=digits)
 
 
 def predefined(name: str, structure: Structure) -> Subtype:
@@ -95,12 +94,12 @@ def declare_ascii() -> None:
 def declare_other_numeric_types() -> None:
     for prefix, bits in {"short_short_": 8, "short_": 16, "long_": 64, "long_long_": 64, "long_long_long_": 64}.items():
         predefined(prefix + "integer", signed(bits))
-    for prefix, bits in {"short_": 32, "": 32, "long_": 64, "long_long_": 128}.items():
-        predefined(prefix + "float", floating(bits))
+    for prefix, digits in {"short_": 6, "": 6, "long_": 15, "long_long_": 18}.items():
+        predefined(prefix + "float", floating(digits))
 
 
 UNIVERSAL_INTEGER = Type("universal_integer", signed(64)).base
-UNIVERSAL_REAL = Type("universal_real", floating(128)).base
+UNIVERSAL_REAL = Type("universal_real", floating(18)).base
 NO_VALUE = Type("procedure call", Structure(Kind.PRIVATE)).base
 
 BOOLEAN = predefined("boolean", Structure(Kind.ENUMERATION, 8, 0, 1, ["false", "true"]))

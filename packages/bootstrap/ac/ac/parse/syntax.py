@@ -188,6 +188,7 @@ class Modular(Definition):
 @dataclass
 class FloatingPoint(Definition):
     digits: Expression
+    range: Expression | None
 
 
 @dataclass
@@ -221,8 +222,11 @@ class Derived(Definition):
     parent: Expression
 
 
+@dataclass
 class Private(Definition):
-    """Also the definition of a generic formal type, which only its actual type matters for."""
+    """Also the definition of a formal scalar type: an instance needs only the actual."""
+
+    limited: bool = False
 
 
 class Incomplete(Definition):

@@ -118,12 +118,9 @@ def definition(tokens: Tokens) -> syntax.Definition:
     if tokens.accept("mod"):
         return syntax.Modular(expression(tokens))
     if tokens.accept("digits"):
-        digits = simple_expression(tokens)
-        if tokens.accept("range"):
-            simple_range(tokens)
-        return syntax.FloatingPoint(digits)
+        return syntax.FloatingPoint(simple_expression(tokens), simple_range(tokens) if tokens.accept("range") else None)
     if tokens.accept("private"):
-        return syntax.Private()
+        return syntax.Private(limited)
     if tokens.accept("new"):
         parent = indication(tokens)
         if tokens.next == "with" and tokens.peek() in ("record", "null", "private"):
