@@ -27,11 +27,8 @@ def condition(scope: Scope, tree: syntax.Expression) -> ir.Expression:
     meanings = interpret(scope, tree)
     if any_fits(scope, meanings, BOOLEAN.type):
         return choose(scope, meanings, BOOLEAN)
-    return choose_kind(
-        scope,
-        [each for each in meanings if each.type and each.type.structure.is_boolean] or meanings,
-        [Kind.ENUMERATION],
-    )
+    derived = [each for each in meanings if each.type and each.type.structure.is_boolean]
+    return choose_kind(scope, derived) if derived else choose(scope, meanings, BOOLEAN)
 
 
 def static_integer(scope: Scope, tree: syntax.Expression) -> int:

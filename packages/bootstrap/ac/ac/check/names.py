@@ -123,22 +123,22 @@ def apply(scope: Scope, tree: syntax.Apply) -> Meanings:
     symbol = designator(tree.prefix)
     if entities is not None and symbol[0] == '"':
         return operators.operator_call(scope, symbol[1:-1], arguments, entities)
-    if entities is not None:
-        prefixes = values(scope, entities)
-    elif isinstance(tree.prefix, syntax.Selected) and symbol == "all":
-        access = expressions.interpret(scope, tree.prefix.prefix)
-        prefixes = (
-            access if any(each.type and each.type.structure.profile for each in access) else dereferenced(scope, access)
-        )
-    else:
-        prefixes = expressions.interpret(scope, tree.prefix)
-    found = [m for each in entities or () if isinstance(each, Subprogram) for m in calls.call(scope, each, arguments)]
-    if prefixes:
+    found: Meanings = []
+    for each in entities or ():
+        found += calls.call(scope, each, arguments) if isinstance(each, Subprogram) else []
+    if prefixes := prefix_values(scope, tree.prefix) if entities is None else values(scope, entities):
         found += calls.indirect(scope, prefixes, arguments) + indexed(scope, prefixes, arguments)
     if not found:
         given = ", ".join(describe(meanings) for _, meanings in arguments)
         raise CompileError(f"no {text(tree.prefix)} takes ({given})")
     return found
+
+
+def prefix_values(scope: Scope, prefix: syntax.Expression) -> Meanings:
+    """A subprogram is not a value, so `P.all (X)` is read as `P (X)` if P designates one."""
+    if not isinstance(prefix, syntax.Selected) or prefix.selector != "all":
+        return expressions.interpret(scope, prefix)
+    return dereferenced(scope, expressions.interpret(scope, prefix.prefix))
 
 
 def arrays(scope: Scope, prefixes: Meanings) -> list[tuple[Meaning, Subtype]]:

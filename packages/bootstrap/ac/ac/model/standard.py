@@ -75,10 +75,9 @@ def character_and_string(prefix: str, bits: int) -> tuple[Subtype, Subtype]:
     return character, predefined(prefix + "string", Structure(Kind.ARRAY, indexes=[POSITIVE], of=character))
 
 
-def exception(name: str) -> ExceptionName:
-    entity = ExceptionName(name, name.upper(), symbol="ac_" + name)
-    SCOPE.declare(entity)
-    return entity
+def declare_exceptions() -> None:
+    for name in "constraint_error", "program_error", "storage_error", "tasking_error":
+        SCOPE.declare(ExceptionName(name, name.upper(), symbol="ac_" + name))
 
 
 def declare_ascii() -> None:
@@ -116,5 +115,4 @@ CHARACTER, STRING = character_and_string("", 8)
 character_and_string("wide_", 16)
 character_and_string("wide_wide_", 32)
 declare_ascii()
-
-EXCEPTIONS = [exception(name + "_error") for name in ("constraint", "program", "storage", "tasking")]
+declare_exceptions()
