@@ -157,6 +157,7 @@ impl Proposal {
     /// Writes a document from [`Proposal::draft`].
     pub fn propose(&self, root: &Root) -> Result<()> {
         let directory = root_directory(root.version);
+        // Signatures over the document that is being replaced do not count for the new one.
         for name in self.evidence.signature_names(&directory).map_err(doing("read trust/root"))? {
             fs::remove_file(self.evidence.path(&directory).join(name))
                 .map_err(doing("replace the unfinished root"))?;

@@ -20,6 +20,7 @@ pub fn write(
     has_room(evidence, directory, name)?;
     let bytes = signer.sign(statement)?;
     let useless = || Failure::failed("no verifier would count this signature");
+    // The user's gpg.conf can change what gpg writes. It is better to fail here than at a release.
     match keyring.open(&bytes, algorithms, name) {
         Ok(signed) if signed.statement == *statement => {
             write_whole(&evidence.path(directory).join(name), &bytes)

@@ -135,6 +135,7 @@ impl<'a> Signer<'a> {
         let mut gpg = Command::new("gpg");
         // `!` is gpg's way to say: this key, not one of its subkeys.
         let user = format!("{}!", self.key.fingerprint);
+        // These override gpg.conf: verifiers refuse armor, text mode and compression.
         gpg.args([
             "--quiet",
             "--no-armor",

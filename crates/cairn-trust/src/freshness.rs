@@ -89,6 +89,7 @@ pub fn in_force(
         }
     }
     match accepted.pop() {
+        // Choosing one would let whoever serves the files decide what users get.
         Some(_) if !accepted.is_empty() => Err(Stale::Two(number)),
         Some(one) => Ok(one),
         None => Err(Stale::Unaccepted { number, source }),
@@ -138,6 +139,7 @@ pub fn signer<'a>(
     let Statement::Snapshot(snapshot) = &signed.statement else { return None };
     let (person, key) = trust.people.owner(&signed.fingerprint)?;
     let counts = key.covers(&signed.digest) && (key.not_before.0..key.not_after.0).contains(&now);
+    // The number is checked so that an old snapshot cannot be copied into a newer directory.
     let good = snapshot.number == number && counts && person.roles.contains(&Role::Maintainer);
     good.then_some((snapshot, person.id.as_str()))
 }

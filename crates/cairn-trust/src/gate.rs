@@ -217,6 +217,7 @@ impl Gate {
         };
         let question = subject.question(*image, judge.now);
         let mut verdict = judge.judge(&question);
+        // `--unvouched` accepts this status, so it must not cover a rollback or a withdrawal.
         if verdict.status() == Status::Unvouched {
             self.check_past(judge, &question, &mut verdict);
         }

@@ -133,6 +133,7 @@ impl Judge {
     pub fn judge(&self, question: &Question) -> Verdict {
         let mut verdict = self.count(question, &self.trust.policy);
         self.check_freshness(&mut verdict);
+        // Votes stay valid for a long time, so without this any older image that was once voted for would pass.
         if let Ok(snapshot) = self.snapshot()
             && history::listed(snapshot, &question.name, &question.platform) != Some(&entry(question))
         {
@@ -203,6 +204,8 @@ impl Judge {
     fn check_freshness(&self, verdict: &mut Verdict) {
         match &self.fresh {
             Ok(_) => {}
+            // Only these two mean that signatures are still missing. `--unvouched` accepts that, and must accept no
+            // other.
             Err(missing @ (Stale::None | Stale::Unaccepted { source: Unaccepted::TooFew { .. }, .. })) => {
                 verdict.lower(Status::Unvouched, missing);
                 if let Err(why) = self.check_last_complete() {

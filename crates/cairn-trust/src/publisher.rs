@@ -78,6 +78,7 @@ impl Publisher {
             if judge.learn(&Evidence::Bundle(Arc::new(Bundle::parse(&cached).unwrap_or_default())))? {
                 judge = self.judge(&bundle, fingerprint, known, now)?;
             }
+            // A bad download must not replace the good one that offline builds rely on.
             if judge.snapshot().is_ok() {
                 write_whole(&self.directory.join("evidence"), bytes)?;
             }
@@ -118,6 +119,7 @@ impl Publisher {
         };
         let pinned =
             fingerprint.map(|digest| directory::find_root(&evidence, digest)).transpose().map_err(refused)?;
+        // What is remembered comes first, so that an old fingerprint cannot bring back a root whose keys were revoked.
         let start = known.root.or(pinned).ok_or_else(|| self.unknown())?;
         let judge = Judge::open(&evidence, Some(start), known.snapshot, now).map_err(refused)?;
         if pinned.is_some_and(|pinned| pinned != start) {

@@ -43,6 +43,8 @@ pub fn accept(known: Option<&Root>, next: &Root, signed: &Signers) -> Result<(),
         if known.version.checked_add(1) != Some(next.version) {
             return Err(Unaccepted::NotNext { known: known.version, next: next.version });
         }
+        // As in The Update Framework's root rotation: the old roots hand over, and the new ones prove that they can
+        // sign.
         enough("roots known before", known, signed)?;
     }
     enough("roots that it names", next, signed)
@@ -121,6 +123,8 @@ pub fn accept_snapshot(
             return Err(Unaccepted::Replaced(snapshot.number));
         }
     }
+    // The policy's limit also binds a snapshot that claims a later expiry, which would let a site freeze its users. One
+    // that is dated ahead would get round that limit.
     let too_old = now.saturating_sub(snapshot.created) > i64::from(days) * DAY;
     if snapshot.expires <= now || too_old || snapshot.created > now.saturating_add(DAY) {
         return Err(Unaccepted::Expired);

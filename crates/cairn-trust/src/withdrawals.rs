@@ -47,6 +47,7 @@ pub fn add(named: &mut Vec<Objection>, withdrawal: Objection) {
 
 fn has_ended(withdrawal: Digest, image: Digest, signed: &[Signed], rules: Rules<'_>) -> bool {
     let people = signed.iter().filter_map(|one| match &one.statement {
+        // It names the withdrawal by its hash, so an old reinstatement cannot end a later withdrawal of the same image.
         Statement::Reinstatement(said) if said.ends.contains(&withdrawal) && said.images.contains(&image) => {
             maintainer(one, said.timestamp, rules)
         }

@@ -29,6 +29,7 @@ impl Session<'_> {
                 continue;
             }
             let record = self.own_build(subject, record)?;
+            // A differing result goes beside the votes that it contradicts, with its dispute, and never into a set.
             if subject.image != Some(record.image) {
                 self.vote_singly(subject, &record)?;
             } else {

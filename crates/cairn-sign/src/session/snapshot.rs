@@ -77,6 +77,8 @@ impl Session<'_> {
         }
         let is_open =
             |one: &&Candidate| takes_signatures(one.is_complete, self.now - one.snapshot.created, self.renew);
+        // Signatures add up only over identical bytes, so a later maintainer signs the first one's snapshot, dates and
+        // all.
         let (snapshot, mut signers) = match content.signed_as(judge).filter(is_open) {
             Some(one) => (one.snapshot.clone(), one.signers.clone()),
             None => {

@@ -71,6 +71,7 @@ impl Session<'_> {
             let what = format!("{name} was built here, but not reproduced");
             return Ok(Some(Failure::failed(what).suggest(format!("reproduce {name}"))));
         }
+        // Whoever chose the bytes of an input could have chosen this result, however many people reproduce it.
         if let Some(pin) = self.gate.pins(name).iter().find(|pin| pin.permit(Accept::Unsigned).is_err()) {
             let what = format!("{name} rests on {pin}, which is not trusted: {}", pin.verdict().summary());
             return Ok(Some(Failure::failed(what).suggest("pin    # moves to the current images")));

@@ -89,6 +89,7 @@ impl Trust {
             false => read_root(&self.evidence, version),
         };
         let (mut last, digest) = document(start)?;
+        // The walk believes its first document, so a committer must not be able to swap that for one of their own.
         if known.is_some_and(|known| known.digest != digest) {
             return Err(DirectoryError::RootReplaced(start));
         }

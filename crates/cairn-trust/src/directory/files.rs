@@ -48,6 +48,7 @@ impl TrustFiles {
     pub fn check(&self, root: &Root) -> Result<()> {
         let listed: BTreeMap<_, _> = root.files.iter().map(|(path, digest)| (path, digest)).collect();
         for (path, bytes) in &self.0 {
+            // A file that no root lists could add a signer, and a missing one could remove a revocation.
             let problem = match listed.get(path) {
                 None => "is not in the root document",
                 Some(digest) if **digest == Digest::of(bytes) => continue,

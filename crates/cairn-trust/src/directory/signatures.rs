@@ -30,6 +30,8 @@ impl FoundSignatures {
     ) -> Result<FoundSignatures> {
         let mut found = FoundSignatures::default();
         for name in limited_names(evidence, directory)? {
+            // A file that cannot be read might be a dispute, so it fails the directory. One that is read and is not a
+            // good signature says nothing, and is only listed.
             let bytes = evidence.read(&format!("{directory}/{name}"), MAX_FILE)?;
             match keyring.open(&bytes, algorithms, &name) {
                 Ok(signed) => {

@@ -109,6 +109,7 @@ pub fn open(
     if numbers(bytes, &signature).is_none_or(|(found, shortest)| found != shortest) {
         return Err(shape("the signature's numbers are not written in the shortest way"));
     }
+    // A text signature ignores line ends (RFC 9580, 5.2.1), so it would fit more than one statement.
     if signature.version() != SignatureVersion::V4 || signature.typ() != Some(SignatureType::Binary) {
         return Err(shape("the signature must be a version 4 signature over binary data"));
     }
@@ -120,6 +121,7 @@ pub fn open(
     if !subpackets.is_some_and(|mut all| all.all(is_plain)) {
         return Err(shape("the signature says more than when and by whom it was made"));
     }
+    // A key ID has only 64 bits, and two keys with the same one can be made on purpose.
     let issuers = signature.issuer_fingerprint();
     let [issuer] = issuers.as_slice() else {
         return Err(shape("the signature must name the fingerprint of its one issuer"));
@@ -175,6 +177,7 @@ fn numbers<'a>(bytes: &'a [u8], signature: &Signature) -> Option<(&'a [u8], Vec<
         _ => bytes.len().checked_sub(length)?,
     };
     let body = bytes.get(start..start + length)?;
+    // RFC 9580, 5.2.3: four bytes, then the hashed and the unhashed subpackets, each after a two-byte length.
     let word = |at: usize| Some(usize::from(*body.get(at)?) << 8 | usize::from(*body.get(at + 1)?));
     let unhashed = 6 + word(4)?;
     // Behind the second area stand two bytes of the digest.

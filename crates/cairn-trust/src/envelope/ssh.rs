@@ -88,6 +88,7 @@ pub fn open(
     let signer = PublicKey::from(signature.public_key().clone());
     let fingerprint = fingerprint(&signer);
     let key = ring.get(&fingerprint).ok_or_else(|| EnvelopeError::UnknownKey(fingerprint.clone()))?;
+    // The signature carries a public key of its own (PROTOCOL.sshsig), which only served to look up the trusted one.
     match key.verify(NAMESPACE, line, &signature) {
         Ok(()) => Ok((fingerprint, line[..end].to_vec())),
         Err(_) => Err(EnvelopeError::BadSignature),

@@ -43,6 +43,7 @@ impl Gate {
     /// The verdict on a package's current image, for somebody who pulls it by a tag that serves `document`.
     pub fn verdict_on_tag(&self, name: &Name, document: &[u8]) -> Rc<Verdict> {
         let mut verdict = self.verdict(name);
+        // Anything but the canonical index is taken for an image, and so is refused unless it is the current one.
         let served = index::read(document).unwrap_or_else(|| [(self.platform, Digest::of(document))].into());
         let was_released =
             |platform, image| self.releases(name).iter().any(|images| images.get(&platform) == Some(&image));

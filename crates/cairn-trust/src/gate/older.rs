@@ -137,6 +137,7 @@ impl Gate {
                 verdict.lower(Status::Refused, why);
             }
         }
+        // An older image may have known faults, so it never passes for the current one.
         if verdict.is_trusted() {
             let successor = judge.snapshot().ok().and_then(|newest| listed(newest, name, platform));
             let since = match successor.filter(|successor| successor.image != version.image) {
@@ -160,6 +161,7 @@ impl Gate {
                     && judge.judge_older(&question).is_trusted()
             })
         };
+        // A snapshot leaves out what is objected to, and that may have been an input of this image.
         let check = || snapshot.objections.is_empty() && snapshot.entries.iter().all(passes);
         *self.cache.whole_snapshots.borrow_mut().entry(snapshot.number).or_insert_with(check)
     }

@@ -85,6 +85,7 @@ impl Gate {
 
     /// Makes the images of a definition inherit a dispute or a withdrawal.
     fn add_released_pin(&mut self, definition: Digest, pin: &Pin) {
+        // Only acts against the base count. Its expired snapshot or missing vote must not void another team's release.
         if pin.verdict().status().is_rejected() {
             self.rejected_pins.insert(definition, pin.clone());
             self.other.iter_mut().for_each(|other| other.add_released_pin(definition, pin));

@@ -46,6 +46,7 @@ impl Gate {
                 continue;
             }
             recorded.insert(name.clone(), entry.image);
+            // A site that withholds the text cannot hide the inputs: a package without a subject is refused.
             subjects.extend(inputs::text(evidence, &entry.definition).map(|text| Subject {
                 name,
                 version: entry.version.clone(),

@@ -30,6 +30,7 @@ impl BadNews {
         for path in evidence.signature_paths()? {
             let (directory, _) = path.rsplit_once('/').unwrap_or_default();
             let number = directory.strip_prefix("snapshots/").and_then(|number| number.parse::<i64>().ok());
+            // The last complete snapshot repeats whatever is still open in those before it.
             if number.is_some_and(|number| number < complete) {
                 continue;
             }

@@ -57,6 +57,7 @@ impl Judge {
         for ((definition, name), link) in links.iter().filter(|((other, _), _)| *other != question.definition)
         {
             let name = name.as_ref().unwrap_or(&question.name).clone();
+            // A link only says where to look. Whether the dispute stands is decided from verified signatures.
             let found = self.trust.signatures(&name, definition)?;
             let mut votes = found.signed.iter().flat_map(|signed| votes(&signed.statement));
             if link.carries(

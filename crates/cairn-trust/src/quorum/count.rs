@@ -105,9 +105,11 @@ impl Count<'_> {
 
     /// Rule 1: the key counts, and did when it signed.
     fn valid(&self, one: &Signed, person: &Person, key: &Key, at: i64) -> Result<(), Ignored> {
+        // The date in a statement is the signer's word, and a thief can backdate. So a revocation ignores it.
         if let Some(revoked) = key.revoked.filter(|_| !key.covers(&one.digest)) {
             return Err(Ignored::Revoked(person.id.clone(), date::show(revoked.0)));
         }
+        // A vote that is dated ahead would outlast the maximum age.
         if at > self.question.now.saturating_add(CLOCK_SLACK) {
             return Err(Ignored::Future(date::show(at)));
         }
@@ -170,6 +172,7 @@ impl Count<'_> {
         if question.now.saturating_sub(said.timestamp) > age {
             return Err(Ignored::TooOld(date::show(said.timestamp)));
         }
+        // A machine's key lies unattended, so it may raise an alarm but never stand in for a person.
         if person.is_machine() || said.role == Reproducer::Machine {
             self.tally.machines.push(person.id.clone());
             return Ok(());

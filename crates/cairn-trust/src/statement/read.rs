@@ -76,6 +76,7 @@ impl<'a> Object<'a> {
     /// An object with these members and no others.
     fn exactly(path: &str, value: &'a Value, names: &[&str]) -> Result<Object<'a>> {
         let object = Object::new(path, value)?;
+        // An unknown member could be a condition that the signer relies on, or one that another verifier obeys.
         for (name, _) in value.as_object().unwrap_or_default() {
             if !names.contains(&name.as_str()) {
                 return Err(object.problem(name, "is unknown here"));
@@ -101,6 +102,7 @@ impl<'a> Object<'a> {
     fn text(&self, name: &str) -> Result<&'a str> {
         let text = self.get(name)?.as_str();
         let text = text.ok_or_else(|| self.problem(name, "must be a string"))?;
+        // These texts are printed in verdicts, where an escape sequence could overwrite a refusal.
         if text.chars().any(char::is_control) {
             return Err(self.problem(name, "has a control character"));
         }
@@ -153,6 +155,7 @@ impl<'a> Object<'a> {
 }
 
 fn reproduction(value: &Value) -> Result<Reproduction> {
+    // containers-signature(5) has readers refuse anything unknown in `critical`, and podman does.
     let top = Object::exactly("", value, &["critical", "optional"])?;
     let critical = Object::exactly("critical", top.get("critical")?, &["identity", "image", "type"])?;
     if critical.text("type")? != SIMPLE_SIGNING {
