@@ -70,7 +70,8 @@ impl Settings {
                     "{} and {} disagree about {address}",
                     self.path.display(),
                     other.path.display()
-                )));
+                ))
+                .hint("run cairn pin on the Dockerfile beside each, so that both name the root in force"));
             }
         }
         self.unvouched.extend(other.unvouched);

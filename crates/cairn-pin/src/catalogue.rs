@@ -28,7 +28,8 @@ use cairn_client::verdicts;
 pub struct Catalogue {
     /// What the names of its images begin with.
     pub address: String,
-    /// The fingerprint of its root; `None` if it has no signers.
+    /// The fingerprint of its root in force; `None` if it has no signers. Whoever starts from an older root also
+    /// believes the keys that have been revoked since.
     pub root: Option<Digest>,
     /// Each package's image and tag.
     pub images: BTreeMap<Name, (Digest, String)>,
@@ -68,8 +69,7 @@ impl Catalogue {
         if let Some(gate) = from.gate(address, root)? {
             let catalogue = Catalogue::of(address, gate.into_platform(from.platform));
             let listing = from.places(address).iter().find_map(|place| listing(from, place).ok());
-            return Ok(Catalogue { root: root.or(catalogue.root), ..catalogue }
-                .with_indexes(from, &listing.unwrap_or_default()));
+            return Ok(catalogue.with_indexes(from, &listing.unwrap_or_default()));
         }
         let mut failure = Failure::failed(format!("cannot list the images of {address}"));
         for place in from.places(address) {

@@ -29,7 +29,11 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
         Pinner { from: &from, catalogues: &catalogues, unvouched: args.unvouched, check: args.check };
     let outcome = pinner.plan(&document, &settings);
     if !args.check {
+        let before = settings.publishers.clone();
         outcome.apply(&mut settings)?;
+        for (address, _) in before.iter().filter(|(address, root)| settings.publishers[*address] != **root) {
+            output.note(&format!("{SETTINGS} now names the root in force at {address}; commit it"));
+        }
     }
     report(&outcome, args.check, output)
 }
