@@ -92,3 +92,7 @@ class Clients(unittest.TestCase):
             self.assertIn(text, (world.site / page / "index.html").read_text())
         settings.write_text('manual = "javascript:alert(1)"\n')
         self.assertIn("not an HTTP", world.publish(status=1))
+
+    def test_the_export_says_which_skopeo_cannot_check_the_votes(self) -> None:
+        said = self.world.cairn("ada", "policy", "export", self.world.export)
+        self.assertIn("such as user/skopeo, cannot check the Ed25519 votes of ada, bob, dan", said)

@@ -18,7 +18,8 @@ use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text::count;
 use cairn_core::tree::Name;
-use cairn_trust::people::Person;
+use cairn_trust::envelope::parts::{KeyNumbers, key_numbers};
+use cairn_trust::people::{Key, KeyKind, Person, Role};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -37,6 +38,25 @@ enum Rule {
 /// A keyring in the policy's words: the member that has it, and a path or the keys themselves.
 type Keys = (&'static str, String);
 
+/// Without GPGME, skopeo 1.22 reads OpenPGP with a library that has no Ed25519.
+fn note_ed25519(export: &Export<'_>) {
+    let is_ed25519 = |person: &Person, key: &Key| {
+        key.kind == KeyKind::Openpgp
+            && key.revoked.is_none()
+            && matches!(key_numbers(export.trust.key_file(person, key)), Ok(Some(KeyNumbers::Ed25519(_))))
+    };
+    let people = export.trust.people.with(Role::Reproducer);
+    let affected = people.filter(|person| person.keys.iter().any(|key| is_ed25519(person, key)));
+    let names: Vec<&str> = affected.map(|person| person.id.as_str()).collect();
+    if !names.is_empty() {
+        export.output.note(&format!(
+            "a skopeo without GPGME, such as user/skopeo, cannot check the Ed25519 votes of {}; \
+             use your distribution's skopeo, or cairn verify",
+            names.join(", ")
+        ));
+    }
+}
+
 /// Writes all of it; gives the number of signatures in the lookaside.
 pub fn write(export: &Export<'_>) -> Result<usize> {
     let dir = &export.dir;
@@ -48,6 +68,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
         ));
     }
     note_uncheckable(export);
+    note_ed25519(export);
     let with_files = policy(export, &|set| {
         let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
         write_whole(&path, &export.keyring(set)?)?;
