@@ -12,3 +12,4 @@ pub mod context;
 pub mod images;
 pub mod load;
 pub mod output;
+pub mod unused;

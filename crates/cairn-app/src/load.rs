@@ -71,7 +71,7 @@ pub fn tree(
     Tree::of_application(selection, recipe, cache).map_err(|error| unreadable(&error))
 }
 
-fn declared_args(recipe: &Recipe) -> BTreeSet<&str> {
+pub(crate) fn declared_args(recipe: &Recipe) -> BTreeSet<&str> {
     let lines = recipe.stages.iter().flat_map(|stage| &stage.instructions);
     let in_stages = lines.filter_map(|line| if let Kind::Arg(args) = &line.kind { Some(args) } else { None });
     in_stages.flatten().chain(&recipe.global_args).map(|arg| arg.name.as_str()).collect()

@@ -84,6 +84,30 @@ class Pins(ApplicationTest):
             "expired", self.cairn(*build, "--offline", status=4, **shifted_clock(31))
         )
 
+    def test_pin_leaves_no_root_behind_whose_keys_may_be_revoked(self) -> None:
+        self.pinned()
+        self.world.cairn("ada", "key", "revoke", "dan")
+        self.world.cairn("ada", "policy", "sign")
+        self.world.publish()
+        self.assertIn("now names the root in force", self.cairn("pin", "Dockerfile"))
+        in_force = re.search("sha256:[0-9a-f]{64}", self.world.cairn("ada", "policy", "show"))[0]
+        self.assertIn(in_force, self.read("cairn.toml"))
+        self.assertNotIn(self.fingerprint, self.read("cairn.toml"))
+
+    def test_a_misspelt_setting_stops_the_build(self) -> None:
+        self.pinned()
+        right = self.read("cairn.toml")
+        for name, settings in [
+            ("MODE", f'args = {{ MODE = "a" }}\n{right}'),
+            ("web-lock", f'locks = {{ web-lock = "package-lock.json" }}\n{right}'),
+            ("typo.example", right.replace(HOST, "typo.example")),
+        ]:
+            self.write("cairn.toml", settings)
+            self.assertRegex(self.cairn("build", ".", status=2), f"{name} in .* matches nothing")
+        self.write("cairn.toml", f'args = {{ MODE = "a" }}\n{right}"former.example" = "unsigned"\n')
+        self.write("Dockerfile.test", "FROM scratch\nARG MODE\n")
+        self.cairn("build", ".")
+
     def test_an_unreachable_publisher_gives_a_warning(self) -> None:
         self.pinned()
         self.digest()

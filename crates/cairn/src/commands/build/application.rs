@@ -4,6 +4,7 @@ use crate::args::Build;
 use crate::output::image_file::{self, Compression, is_stdout};
 use crate::output::{Output, print_json};
 use cairn_app::output::{Destination, Format, new_paths, write_archive, write_directory};
+use cairn_app::unused;
 use cairn_build::contents::Contents;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
@@ -24,6 +25,9 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     workspace.note_outputs(whole.map(|to| image_file::real_path(&to.path)))?;
     if args.update {
         workspace.warn_of_untracked_files();
+    }
+    for package in workspace.tree()?.packages.values() {
+        unused::check(package, workspace.settings()?)?;
     }
     let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
