@@ -25,6 +25,7 @@
 
 #![forbid(unsafe_code)]
 
+pub mod advice;
 pub mod advisories;
 mod blobs;
 pub mod catalogue;

@@ -3,6 +3,8 @@
 mod site;
 pub(crate) mod state;
 
+pub use site::team;
+
 use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
 use crate::catalogue::{self, Entry, Release, Site, Version};

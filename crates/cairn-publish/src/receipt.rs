@@ -79,11 +79,12 @@ impl Receipt {
             trusted(gate).iter().any(|(_, image)| !sent.contains(&image.hex()))
         };
         let platforms: Vec<Platform> = gate.platforms().filter(has_news).map(Gate::platform).collect();
-        if platforms.is_empty() && self.evidence != evidence(gate) {
-            vec![gate.platform()]
-        } else {
-            platforms
-        }
+        if platforms.is_empty() && !self.has_verdicts_of(gate) { vec![gate.platform()] } else { platforms }
+    }
+
+    /// Whether the last run carried the verdicts as they are now.
+    pub fn has_verdicts_of(&self, gate: &Gate) -> bool {
+        self.evidence == evidence(gate)
     }
 
     /// What follows `cairn` to run it again.
@@ -97,7 +98,7 @@ impl Receipt {
     }
 }
 
-fn path(store: &Store, root: &Path, route: Route) -> PathBuf {
+pub(crate) fn path(store: &Store, root: &Path, route: Route) -> PathBuf {
     let ending = match route {
         Route::Publish => "",
         Route::Push => ".push",

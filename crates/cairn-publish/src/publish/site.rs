@@ -1,6 +1,7 @@
 //! What all pages say about the tree as a whole.
 
 use super::Publication;
+use crate::advice::CATALOGUE;
 use crate::catalogue::{Site, Team};
 use crate::directory::{Directory, Error};
 use crate::repository::Repository;
@@ -8,26 +9,21 @@ use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::{decode, redact};
-use cairn_core::tree::PACKAGE_NAMES;
+use cairn_core::tree::{Name, PACKAGE_NAMES};
 use cairn_core::url::is_http;
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
 use cairn_trust::directory::{Trust, root_file};
 use cairn_trust::envelope::MAX_FILE;
+use cairn_trust::gate::Gate;
 use std::path::Path;
 
 pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> Result<Site> {
     let judge = request.gate.judge().ok();
-    let mut team = team(request.root)?;
+    let mut team = team(request.root, request.gate)?;
     // An address for SSH is of no use to visitors.
     let origin = || from_history(request.root, &["config", "remote.origin.url"]).filter(|url| is_http(url));
     team.source = team.source.or_else(origin).map(|url| redact(&url));
-    for link in [&mut team.download, &mut team.manual].into_iter().flatten() {
-        *link = redact(link);
-        if !is_http(link) {
-            return Err(Failure::failed(format!("catalogue.toml: {link} is not an HTTP or HTTPS address")));
-        }
-    }
     let mut roots = judge.into_iter().flat_map(|judge| fingerprints(&judge.trust));
     Ok(Site {
         team,
@@ -66,17 +62,36 @@ pub fn commit_time(root: &Path) -> String {
         .unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned())
 }
 
-fn team(root: &Path) -> Result<Team> {
-    let bytes = match std::fs::read(root.join("catalogue.toml")) {
+/// Reads and checks `catalogue.toml`.
+pub fn team(root: &Path, gate: &Gate) -> Result<Team> {
+    let bytes = match std::fs::read(root.join(CATALOGUE)) {
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Team::default()),
         bytes => bytes.map_err(doing("read catalogue.toml"))?,
     };
     let text = decode(&bytes).map_err(doing("read catalogue.toml"))?;
-    cairn_trust::toml::read(text).map_err(|why| {
+    let mut team: Team = cairn_trust::toml::read(text).map_err(|why| {
         Failure::failed("cannot read catalogue.toml")
             .cause(why)
             .hint("docs/guides/publishing.md, \"The catalogue\"")
-    })
+    })?;
+    for link in [&mut team.download, &mut team.manual].into_iter().flatten() {
+        *link = redact(link);
+        if !is_http(link) {
+            return Err(Failure::failed(format!("catalogue.toml: {link} is not an HTTP or HTTPS address")));
+        }
+    }
+    // A package that was released keeps its page after it has left the tree.
+    let is_package = |name: Name| {
+        root.join("packages").join(name.as_str()).is_dir()
+            || gate.subject(&name).is_some()
+            || gate.releases(&name).iter().any(|images| !images.is_empty())
+    };
+    let mut keys = team.usage.keys().chain(team.keywords.keys());
+    match keys.find(|key| !key.parse().is_ok_and(is_package)) {
+        Some(key) => Err(Failure::usage(format!("catalogue.toml names {key}, which is not a package"))
+            .hint("write the name as GROUP/NAME, as cairn list shows it")),
+        None => Ok(team),
+    }
 }
 
 /// `None` if the tree is not a clone, or git is missing.

@@ -1,11 +1,12 @@
 //! `cairn publish DIR`: finished images for others, as files that any web server can serve.
 
 use crate::args::Publish;
-use crate::output::prompt::confirm_lockout;
+use crate::output::prompt::{confirm_advice, confirm_lockout};
 use crate::output::{Output, count, size};
 use cairn_build::seeds;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
+use cairn_publish::advice::Advice;
 use cairn_publish::evidence;
 use cairn_publish::outgoing::Selection;
 use cairn_publish::publish::Summary;
@@ -24,6 +25,11 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
     gate.judge_all();
     if let Some(why) = destination::reason_to_wait(&published, &gate) {
         confirm_lockout(&why, output)?;
+    }
+    // Without signers, a committer can change the images themselves.
+    if gate.judge().is_ok() {
+        publish::team(workspace.root()?, &gate)?;
+        confirm_advice(&Advice::read(workspace.store()?, workspace.root()?)?)?;
     }
     let selection = Selection::of(workspace, &gate, &args.packages.names)?;
     // An existing directory is brought up to date even if nothing new goes into it.

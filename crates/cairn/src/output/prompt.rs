@@ -2,6 +2,7 @@
 
 use super::{Output, count};
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_publish::advice::Advice;
 use cairn_review::Review;
 use cairn_review::history::earlier;
 use cairn_sign::policy::Proposal;
@@ -80,6 +81,22 @@ pub fn confirm_lockout(why: &str, output: Output) -> Result<()> {
     output.warn(&format!("{why}; cairn status says what is missing"));
     agree_or("Continue anyway?", Failure::failed("stopped, so users keep their images").suggest("status"))
         .map(drop)
+}
+
+/// Shows the unsigned advice that is new, even with `--quiet`. At a terminal, it fails unless the user agrees.
+pub fn confirm_advice(advice: &Advice) -> Result<()> {
+    let unseen = advice.unseen();
+    if !unseen.is_empty() {
+        eprintln!(
+            "Nobody has signed these new lines, and users will follow them:\n  {}",
+            unseen.join("\n  ")
+        );
+        agree_or(
+            "Publish them?",
+            Failure::failed("nothing was published").hint("correct the file, or revert it in git"),
+        )?;
+    }
+    advice.remember()
 }
 
 fn agree(question: &str) -> Result<bool> {
