@@ -2,6 +2,8 @@
 
 mod changes;
 pub(crate) mod copies;
+mod names;
+mod past;
 
 use crate::signature_file;
 use crate::signer::Signer;
@@ -12,6 +14,7 @@ use cairn_trust::directory::{
     self, DirectoryError, Evidence, FoundSignatures, KnownRoot, TrustFiles, root_directory, root_file,
 };
 use cairn_trust::envelope::Keyring;
+use cairn_trust::past::FILE as PAST;
 use cairn_trust::people::{Key, People, Person, Role};
 use cairn_trust::policy::Policy;
 use cairn_trust::roots::{self, Signers};
@@ -92,7 +95,9 @@ impl Proposal {
 
     /// The newest root document, if it lists the files as they are and has not expired.
     pub fn current(&self) -> Option<&Root> {
-        self.newest.as_ref().filter(|root| self.files.check(root).is_ok() && root.expires > self.now)
+        self.newest.as_ref().filter(|root| {
+            self.files.check(root).is_ok() && root.expires > self.now && self.check_past().is_ok()
+        })
     }
 
     /// Whether the newest root document still lacks signatures.
@@ -106,7 +111,8 @@ impl Proposal {
     }
 
     /// The next root document for the files as they are. The threshold defaults to the last one, or to a majority.
-    pub fn draft(&self, threshold: Option<u32>, days: u32) -> Result<Root> {
+    /// This brings `past.txt` up to date in memory, and [`Proposal::propose`] writes it.
+    pub fn draft(&mut self, threshold: Option<u32>, days: u32) -> Result<Root> {
         self.refuse_strangers()?;
         let (unrevoked, live) = (self.roots_after(0), self.roots_after(self.now));
         let usual = self
@@ -122,7 +128,10 @@ impl Proposal {
             )));
         }
         let expires = self.now + i64::from(days) * DAY;
-        Ok(Root { version: self.next_version(), expires, threshold, people, files: self.files.digests() })
+        let root =
+            Root { version: self.next_version(), expires, threshold, people, files: self.files.digests() };
+        self.record_past(&root);
+        Ok(Root { files: self.files.digests(), ..root })
     }
 
     /// People with the role root, each with the unrevoked keys that end after that time.
@@ -163,12 +172,22 @@ impl Proposal {
                 .map_err(doing("replace the unfinished root"))?;
         }
         copies::keep(&self.evidence, root, &self.files)?;
+        let past = self.evidence.path("trust").join(PAST);
+        match self.files.0.get(PAST) {
+            Some(bytes) => write_whole(&past, bytes)?,
+            None if past.exists() => fs::remove_file(past).map_err(doing(format!("remove trust/{PAST}")))?,
+            None => {}
+        }
         write_whole(&self.evidence.path(&root_file(root.version)), &Statement::Root(root.clone()).to_bytes())
     }
 
     /// Replaces the files below `trust/` and proposes them. Writes nothing unless verifiers could use them.
     pub fn amend(&self, files: TrustFiles) -> Result<(Proposal, Root)> {
-        let amended = Proposal::new(self.evidence.clone(), files, self.known, self.now)?;
+        let mut amended = Proposal::new(self.evidence.clone(), files, self.known, self.now)?;
+        // A name that has lost its packages must not delay the revocation of a key.
+        if amended.changes_policy() {
+            amended.check_names()?;
+        }
         let root = amended.draft(None, ROOT_DAYS)?;
         copies::keep_for_newest(&self.evidence)?;
         let trust = self.evidence.path("trust");
@@ -193,6 +212,7 @@ impl Proposal {
                 .because(&e)
                 .suggest("policy propose")
         })?;
+        self.check_past()?;
         Ok(root)
     }
 

@@ -108,8 +108,7 @@ fn of_snapshot<'a>(gate: &'a Gate, judge: &Judge, next: &[Entry]) -> Vec<Change<
         last.iter().flat_map(|last| &last.entries).filter(|entry| entry.platform == platform.as_str())
     {
         if entry.name.parse().ok().and_then(|name| gate.subject(&name)?.image).is_none() {
-            changes
-                .push(listing(&entry.name, "REMOVED, so users will refuse every version of it".to_owned()));
+            changes.push(listing(&entry.name, "REMOVED, so it will have no current image".to_owned()));
         }
     }
     changes

@@ -11,6 +11,7 @@ use cairn_trust::directory::DirectoryError;
 use cairn_trust::expiry;
 use cairn_trust::freshness::{self, Candidate};
 use cairn_trust::gate::Gate;
+use cairn_trust::history;
 use cairn_trust::judge::{self, Judge};
 use cairn_trust::quorum::{CLOCK_SLACK, Dissent, Question, open};
 use cairn_trust::statement::{Entry, Objection, Snapshot};
@@ -27,7 +28,12 @@ impl Content {
     /// `named` are the objections and withdrawals to carry on, as far as they are still open.
     pub fn of(gate: &Gate, named: &[Objection]) -> Result<Content> {
         let judge = gate.judge()?;
-        Content::holding(gate, judge, named, &hold::lagging(gate, judge)?)
+        Content::holding(
+            gate,
+            judge,
+            named,
+            &Vec::from_iter(hold::platforms(gate, judge, named)?.into_keys()),
+        )
     }
 
     /// For the `held` platforms, it lists the images of the last release instead of those in `digests/`.
@@ -54,14 +60,19 @@ impl Content {
             }
         }
         entries.sort_by(|a, b| (&a.name, &a.platform).cmp(&(&b.name, &b.platform)));
-        Ok(Content { entries, objections: objections(judge, named, recorded)?, left_out })
+        let objections = objections(judge, named, recorded)?;
+        let mut next = Snapshot { number: 0, created: 0, expires: 0, entries, objections };
+        next.objections.extend(removals(judge, &next));
+        next.objections.sort();
+        Ok(Content { entries: next.entries, objections: next.objections, left_out })
     }
 
-    /// Earlier releases did not tie objections to their images, which is no reason to start another snapshot.
-    fn is_said_by(&self, snapshot: &Snapshot) -> bool {
+    /// Earlier releases did not tie objections to their images, which is no reason to start another snapshot. Nor are
+    /// the removals of the last release. A pending snapshot must have the right ones, or signing it would withdraw.
+    fn is_said_by(&self, snapshot: &Snapshot, is_released: bool) -> bool {
+        let said = || snapshot.objections.iter().filter(|one| !(is_released && one.is_removal()));
         let without_ties = self.objections.iter().filter(|one| one.disputed_image().is_none());
-        snapshot.entries == self.entries
-            && (snapshot.objections == self.objections || without_ties.eq(&snapshot.objections))
+        snapshot.entries == self.entries && (said().eq(&self.objections) || said().eq(without_ties))
     }
 
     /// The snapshot with the highest number, if it says this and is not due for renewal.
@@ -78,7 +89,7 @@ impl Content {
             _ => return None,
         };
         same_number().find(|Candidate { snapshot, .. }| {
-            self.is_said_by(snapshot)
+            self.is_said_by(snapshot, judge.last_complete() == Some(snapshot))
                 && (!is_taken || judge.snapshot().is_ok_and(|in_force| in_force == snapshot))
                 && snapshot.created <= judge.now + CLOCK_SLACK
                 && !expiry::of_snapshot(snapshot, &judge.trust.policy, judge.now).is_due
@@ -95,6 +106,18 @@ pub(crate) fn last_number(judge: &Judge, seen: i64) -> Result<i64> {
 
 fn questions(snapshot: &Snapshot, judge: &Judge) -> impl Iterator<Item = Question> {
     snapshot.entries.iter().filter_map(|entry| Question::about(entry, judge.now))
+}
+
+/// Marks each released package that `next` leaves out, where verifiers would otherwise take that for a withdrawal.
+fn removals(judge: &Judge, next: &Snapshot) -> Vec<Objection> {
+    let Some(last) = judge.last_complete() else { return Vec::new() };
+    let is_dropped = |entry: &&Entry| {
+        entry
+            .name
+            .parse()
+            .is_ok_and(|name| history::drops(&judge.trust.evidence, last, next, &name, &entry.platform))
+    };
+    last.entries.iter().filter(is_dropped).map(Objection::removal).collect()
 }
 
 fn unreadable(question: &Question) -> impl FnOnce(DirectoryError) -> Failure {

@@ -4,21 +4,26 @@ mod examine;
 
 use super::{Overview, StatusOptions};
 use crate::agenda::{Duty, Task, build_command, cairn};
+use crate::impact::built_here;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_client::publishers::Download;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::Platform;
 use cairn_core::reference::url;
+use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_fetch::image::evidence;
+use cairn_publish::publish;
 use cairn_publish::receipt::{self, Receipt, Route};
 use cairn_trust::bundle::Bundle;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::statement::Snapshot;
+use cairn_trust::subject::Subject;
 use cairn_trust::{collect, destination};
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::SiteOptions;
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 struct Site {
@@ -88,7 +93,7 @@ impl Sites {
         for receipt in receipts.iter().filter(|receipt| receipt.route != Route::Publish) {
             let place = url(&receipt.place);
             let is_read = sites.iter().any(|site| site.place == place);
-            if !options.offline && !is_read && !destination::unfinished(gate).is_empty() {
+            if !options.offline && !is_read && !destination::unserved(gate).is_empty() {
                 sites.push(read(place, false));
             }
         }
@@ -144,11 +149,18 @@ impl Sites {
         overview: &mut Overview,
     ) -> Result<Vec<String>> {
         let findings = self.findings(workspace, gate)?;
-        let mut commands = Vec::new();
+        let (mut commands, mut obstacles) = (Vec::new(), BTreeSet::new());
         for receipt in &self.receipts {
             let own =
                 findings.iter().find(|(place, _)| [&receipt.place, &url(&receipt.place)].contains(place));
             for platform in platforms_to_send(gate, receipt, own.map(|(_, finding)| finding)) {
+                if let Some(why) = obstacle(workspace, gate, receipt, platform)? {
+                    obstacles.insert(format!(
+                        "an update of {} from elsewhere, or a repair: {why}",
+                        redact(&receipt.place)
+                    ));
+                    continue;
+                }
                 commands.extend(
                     missing_build(workspace, gate.on(platform))?.filter(|build| !commands.contains(build)),
                 );
@@ -157,10 +169,13 @@ impl Sites {
         }
         let how = match self.receipts.first() {
             None => " (by whoever runs cairn publish or cairn push)".to_owned(),
-            Some(receipt) if commands.is_empty() => format!(" (copy {} there)", receipt.place),
+            Some(receipt) if commands.is_empty() && obstacles.is_empty() => {
+                format!(" (copy {} there)", receipt.place)
+            }
             Some(_) => String::new(),
         };
         let (tasks, notes) = (&mut overview.agenda.tasks, &mut overview.notes);
+        tasks.extend(obstacles.into_iter().map(|text| Task::new(Duty::Publish, text)));
         for (place, finding) in findings {
             let place = redact(place);
             match finding {
@@ -198,17 +213,45 @@ fn platforms_to_send(gate: &Gate, receipt: &Receipt, finding: Option<&Finding>) 
     }
 }
 
+/// Why another run for this platform would achieve nothing.
+fn obstacle(
+    workspace: &Workspace,
+    gate: &Gate,
+    receipt: &Receipt,
+    platform: Platform,
+) -> Result<Option<String>> {
+    if receipt.route == Route::Publish
+        && let Err(why) = publish::team(workspace.root()?, gate)
+    {
+        return Ok(Some(why.line()));
+    }
+    let (store, side) = (workspace.store()?, gate.on(platform));
+    let differs = |subject: &&Subject| built_here(store, subject).is_some() && !has_image(store, subject);
+    let differing =
+        receipt::trusted(side).into_iter().filter_map(|(name, _)| side.subject(name)).find(differs);
+    // New verdicts go out in any case.
+    Ok(differing
+        .filter(|_| receipt.has_verdicts_of(gate))
+        .map(|one| format!("this machine built another image of {}", one.name)))
+}
+
 /// The command that builds the trusted images that this store lacks.
 fn missing_build(workspace: &Workspace, gate: &Gate) -> Result<Option<String>> {
     let store = workspace.store()?;
     let trusted = receipt::trusted(gate).into_iter().filter_map(|(name, _)| gate.subject(name));
-    let missing = trusted.filter(|subject| {
-        let record = |origin| BuildRecord::load(store, origin, &subject.definition).ok().flatten();
-        let mut records =
-            [Origin::Built, Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter().filter_map(record);
-        !records.any(|record| store.has_blob(&record.image))
-    });
-    Ok(build_command(gate, &missing.collect::<Vec<_>>()))
+    let is_missing = |subject: &&Subject| {
+        !has_image(store, subject)
+            && built_here(store, subject).is_none_or(|built| Some(built) == subject.image)
+    };
+    Ok(build_command(gate, &trusted.filter(is_missing).collect::<Vec<_>>()))
+}
+
+/// Whether the store has the recorded image, wherever it came from.
+fn has_image(store: &Store, subject: &Subject) -> bool {
+    let record = |origin| BuildRecord::load(store, origin, &subject.definition).ok().flatten();
+    let mut records =
+        [Origin::Built, Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter().filter_map(record);
+    records.any(|record| Some(record.image) == subject.image && store.has_blob(&record.image))
 }
 
 /// Whether an address is under a name that RFC 2606 reserves, so that there is no site to ask.

@@ -14,8 +14,8 @@ const HEAD: &[u8] = b"cairn evidence 1\n";
 
 const MAX_FILES: usize = 1 << 20;
 
-/// Packages that the publisher has taken out of `digests/`, and definitions with a withdrawn or disputed pin, one
-/// on a line. The list needs no signature, because it can only make verdicts worse.
+/// The definitions with a withdrawn or disputed pin, one on a line. The list needs no signature, because it can only
+/// make verdicts worse.
 pub const DROPPED: &str = "signatures/dropped.txt";
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

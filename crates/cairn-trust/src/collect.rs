@@ -4,13 +4,11 @@ use crate::bundle::{self, Bundle, DROPPED};
 use crate::directory::{self, DirectoryError, Evidence, Trust};
 use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
-use crate::history::{History, listed};
+use crate::history::History;
 use crate::inputs;
 use crate::judge::Judge;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
@@ -23,17 +21,7 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
         let text = || subject.text.as_bytes().to_vec();
         bundle.files.entry(inputs::path(&subject.definition)).or_insert_with(text);
     }
-    let signed = trust.signed_packages().map_err(doing("read signatures/"))?;
-    let (last, mut dropped) = (gate.judge()?.last_complete(), String::new());
-    for platform in Platform::ALL {
-        let had = |name: &&Name| {
-            platform == Platform::Amd64
-                || last.is_some_and(|last| listed(last, name, platform.as_str()).is_some())
-        };
-        let gone = signed.iter().filter(had).filter(|name| !gate.on(platform).recorded().contains_key(name));
-        dropped.extend(gone.map(|name| format!("{}{name}\n", bundle::dropped_prefix(platform))));
-    }
-    dropped.extend(on_rejected_pins(gate)?);
+    let dropped = String::from_iter(on_rejected_pins(gate)?);
     bundle.files.insert(DROPPED.to_owned(), dropped.into_bytes());
     Ok(bundle)
 }

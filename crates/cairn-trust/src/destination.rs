@@ -6,9 +6,12 @@ use crate::expiry;
 use crate::gate::Gate;
 use crate::history::History;
 use crate::judge::Judge;
+use crate::people::Key;
+use crate::quorum::Question;
 use crate::roots::SeenSnapshot;
-use crate::statement::Statement;
+use crate::statement::{Entry, Statement};
 use crate::verdict::Status;
+use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::platform::Platform;
@@ -75,47 +78,73 @@ pub fn lacks_bad_news(published: &Evidence, judge: &Judge) -> bool {
     judge.bad_news().is_ok_and(|news| !published.lacking(news.files.clone()).files.is_empty())
 }
 
-/// The packages that the tree's snapshot lists although their images lack signatures.
-pub fn unfinished(gate: &Gate) -> Vec<(Name, Platform)> {
-    let Ok(Ok(snapshot)) = gate.judge().map(Judge::snapshot) else { return Vec::new() };
+/// The packages of the tree, or of its last release, for which that release has no image that passes.
+pub fn unserved(gate: &Gate) -> Vec<(Name, Platform)> {
+    let release = gate.judge().ok().and_then(Judge::last_complete);
     let mut packages = Vec::new();
-    for entry in &snapshot.entries {
-        if let (Ok(name), Ok(platform)) = (entry.name.parse(), entry.platform.parse())
-            && gate.on(platform).verdict_on(&name, entry.image).status() == Status::Unvouched
-        {
-            packages.push((name, platform));
-        }
+    for side in gate.platforms() {
+        let entries = release
+            .iter()
+            .flat_map(|one| &one.entries)
+            .filter(|one| one.platform == side.platform().as_str());
+        let released: BTreeMap<Name, Digest> =
+            entries.filter_map(|one| Some((one.name.parse().ok()?, one.image))).collect();
+        let failing =
+            released.iter().filter(|(name, image)| !side.verdict_on(name, **image).status().keeps_votes());
+        let unlisted = side.recorded().iter().filter(|(name, _)| !released.contains_key(*name));
+        packages.extend(failing.chain(unlisted).map(|(name, _)| (name.clone(), side.platform())));
     }
     packages
 }
 
-/// Why publishing should wait: users who get a trusted image there would be refused. Nothing waits if they must hear
-/// of a new root, a dispute or a withdrawal, or if their snapshot is about to expire.
+/// Why publishing should wait: users who get a trusted image there would be refused.
 pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
-    let (judge, unfinished) = (gate.judge().ok()?, unfinished(gate));
-    if unfinished.is_empty() || lacks_bad_news(published, judge) {
+    let (judge, unserved) = (gate.judge().ok()?, unserved(gate));
+    if unserved.is_empty() {
         return None;
     }
-    // This fails if the destination lacks the tree's root.
-    let site = Judge::open(published, Some(judge.trust.known), None, judge.now).ok()?;
-    let deadline = expiry::of_snapshot(site.snapshot().ok()?, &site.trust.policy, site.now);
-    let lacks_objection = judge.named.iter().any(|named| !site.named.contains(named));
-    let theirs = Gate::published(site);
-    let serves_rejected_image = |side: &Gate| {
-        side.recorded().iter().any(|(name, image)| {
-            gate.on(side.platform()).verdict_on(name, *image).status().is_rejected()
-                && side.verdict(name).is_trusted()
-        })
-    };
-    if deadline.days_left < expiry::LAST_DAYS
-        || lacks_objection
-        || theirs.platforms().any(serves_rejected_image)
-    {
-        return None;
-    }
+    // The destination may still have an earlier root. [`check`] makes sure that the tree's follows from it.
+    let root = roots(published).into_iter().rfind(|root| root.version <= judge.trust.known.version)?;
+    let theirs = Gate::published(Judge::open(published, Some(root), None, judge.now).ok()?);
     let (name, platform) =
-        unfinished.iter().find(|(name, platform)| theirs.on(*platform).verdict(name).is_trusted())?;
-    Some(format!("{name} lacks signatures for {platform}, so publishing now locks out its users"))
+        unserved.iter().find(|(name, platform)| theirs.on(*platform).verdict(name).is_trusted())?;
+    let is_rejected = gate.on(*platform).verdict(name).status().is_rejected();
+    let fault = if is_rejected { "has a rejected update" } else { "lacks signatures" };
+    can_wait(&theirs, gate)?
+        .then(|| format!("{name} {fault} for {platform}, so publishing now locks out its users"))
+}
+
+/// Nothing waits if the destination is about to expire, or believes a key that is now revoked, or accepts an image
+/// that is now disputed or withdrawn. Bad news about an image that it has never released is not urgent there.
+fn can_wait(theirs: &Gate, ours: &Gate) -> Option<bool> {
+    let (site, tree) = (theirs.judge().ok()?, ours.judge().ok()?);
+    let deadline = expiry::of_snapshot(site.snapshot().ok()?, &site.trust.policy, site.now);
+    let days_left = deadline.days_left.min((site.trust.root.expires - site.now) / DAY);
+    // A retired key keeps its statements, so only a revocation can mean that users run a thief's images.
+    let counts = |key: &Key| key.revoked.is_none() || !key.kept.is_empty();
+    let mut keys = site.trust.people.iter().flat_map(|person| &person.keys).filter(|key| counts(key));
+    let keeps_keys =
+        keys.all(|key| tree.trust.people.owner(&key.fingerprint).is_some_and(|(_, key)| counts(key)));
+    let mut released = site.history().ok()?.snapshots().flat_map(|one| &one.entries);
+    let has_news = released.any(|entry| is_news(entry, theirs, ours).unwrap_or(true));
+    Some(days_left >= expiry::LAST_DAYS && keeps_keys && !has_news)
+}
+
+/// Whether the tree objects to this very entry, and the destination does not. An inherited objection may come from a
+/// later definition that gives the same image. If it concerns the destination, the input at fault is an entry there.
+fn is_news(entry: &Entry, theirs: &Gate, ours: &Gate) -> Option<bool> {
+    let (tree, platform) = (ours.judge().ok()?, entry.platform.parse().ok()?);
+    let question = Question::about(entry, tree.now)?;
+    let verdict = |gate: &Gate| gate.on(platform).verdict_on(&question.name, entry.image);
+    if !verdict(ours).status().is_rejected() || verdict(theirs).status().is_rejected() {
+        return Some(false);
+    }
+    Some(
+        !verdict(ours).is_inherited()
+            || tree.withdrawal(entry.image).is_some()
+            || ours.has_rejected_pin(&entry.definition)
+            || !tree.disputed(&question).ok()?.is_empty(),
+    )
 }
 
 fn roots(evidence: &Evidence) -> Vec<KnownRoot> {

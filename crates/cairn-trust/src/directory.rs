@@ -3,6 +3,7 @@
 //! ```text
 //! trust/policy.toml                                   how many are enough
 //! trust/keys/PERSON/person.toml, *.asc, *.pub         who they are
+//! trust/past.txt                                      what earlier quorums released or ended
 //! trust/root/N/root.json, PERSON.KEY.sig              who vouches for all of that
 //! trust/root/N/files/HEX                              a copy of each file that it lists
 //! signatures/GROUP-NAME/DEFINITION/PERSON.KEY.KIND.sig  what people say of a definition
@@ -32,6 +33,7 @@ pub use files::TrustFiles;
 pub use signatures::FoundSignatures;
 
 use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
+use crate::past::Past;
 use crate::people::{Key, People, PeopleError, Person};
 use crate::policy::{Policy, PolicyError};
 use crate::quorum::{Rules, Signed};
@@ -115,6 +117,8 @@ pub struct Trust {
     pub people: People,
     /// Their keys.
     pub keyring: Keyring,
+    /// What earlier quorums decided.
+    pub past: Past,
     /// Who vouches.
     pub root: Root,
     /// To be remembered.
@@ -138,7 +142,7 @@ impl Trust {
     /// What [`crate::quorum::decide`] is given.
     pub fn rules(&self) -> Rules<'_> {
         let root_threshold = usize::try_from(self.root.threshold).unwrap_or(usize::MAX);
-        Rules { policy: &self.policy, people: &self.people, root_threshold }
+        Rules { policy: &self.policy, people: &self.people, past: &self.past, root_threshold }
     }
 }
 

@@ -12,7 +12,7 @@ use std::fmt;
 /// How long before its end a root or a key is due for renewal, in seconds.
 pub const NOTICE: i64 = 60 * DAY;
 
-/// With so few days left, a snapshot is replaced even by one whose images lack signatures.
+/// With so few days left, a renewal no longer waits for the signatures of an update.
 pub const LAST_DAYS: i64 = 2;
 
 /// The same for what lasts `days`: the last third of that time, at most [`NOTICE`].

@@ -44,14 +44,16 @@ pub struct Candidate {
 /// The snapshots from the highest number down to the first that is complete.
 pub fn recent(trust: &Trust, now: i64) -> Result<Vec<Candidate>, Stale> {
     let (mut all, numbers) = (Vec::new(), trust.evidence.numbered("snapshots")?);
-    for number in numbers.iter().copied().rev() {
+    // A release that has lost a signer still supersedes all before it, with their images and their objections.
+    let floor = trust.past.last_release().map(|last| last.number);
+    for number in numbers.iter().copied().rev().take_while(|number| Some(*number) >= floor) {
         all.extend(candidates(trust, number, Some(now))?);
         if all.iter().any(|candidate| candidate.is_complete) {
             break;
         }
     }
-    if let Some(complete) = all.iter().find(|candidate| candidate.is_complete) {
-        let last = last_number(&numbers, complete.seen.number);
+    if let Some(released) = all.iter().find(|one| one.is_complete).map(|one| one.seen.number).or(floor) {
+        let last = last_number(&numbers, released);
         all.retain(|candidate| candidate.seen.number <= last);
     }
     Ok(all)
@@ -96,7 +98,7 @@ pub fn in_force(
     }
 }
 
-/// The snapshot that this client remembers, if any file still holds it. Its hash authenticates it.
+/// A snapshot that this client or the root remembers, if any file still holds it. Its hash authenticates it.
 pub(crate) fn remembered(Trust { evidence, .. }: &Trust, seen: SeenSnapshot) -> Option<Snapshot> {
     let directory = format!("snapshots/{}", seen.number);
     let read = |name: &String| envelope::peek(&evidence.read(&format!("{directory}/{name}"), MAX_FILE).ok()?);

@@ -19,6 +19,7 @@ pub use opened::{Opened, Side};
 pub use permit::{Accept, Permit};
 pub use pinned::Bases;
 
+use crate::history::listed;
 use crate::judge::Judge;
 use crate::pins::Pin;
 use crate::quorum::Question;
@@ -64,8 +65,6 @@ enum Source {
         pins: BTreeMap<Name, Vec<Pin>>,
     },
     Publisher {
-        /// The packages that the publisher no longer records.
-        dropped: BTreeSet<Name>,
         /// The definitions that, by the publisher's word, pin a withdrawn or disputed image.
         dropped_definitions: BTreeSet<Digest>,
     },
@@ -148,14 +147,6 @@ impl Gate {
         self.cache.current.borrow().clone()
     }
 
-    /// Whether the package was taken out of `digests/`.
-    fn is_dropped(&self, name: &Name) -> bool {
-        match &self.source {
-            Source::Tree { .. } => !self.recorded.contains_key(name),
-            Source::Publisher { dropped, .. } => dropped.contains(name),
-        }
-    }
-
     /// The trusted files. Fails in a tree without signers.
     pub fn judge(&self) -> Result<&Judge> {
         self.judge.as_deref().map_err(Failure::clone)
@@ -184,13 +175,27 @@ impl Gate {
     pub fn verdict_on(&self, name: &Name, image: Digest) -> Rc<Verdict> {
         let current = (self.recorded.get(name) == Some(&image)).then(|| self.verdict(name));
         if let Some(current) = &current
-            && (current.is_trusted() || current.status().is_rejected() || self.lacks_definition(name))
+            && (current.is_trusted() || self.is_final_rejection(name, current) || self.lacks_definition(name))
         {
             return current.clone();
         }
         // The same image may have been trusted under an earlier definition.
         let older = cached(&self.cache.older, (name.clone(), image), || self.judge_older(name, image));
         current.filter(|_| !older.status().keeps_votes() && !older.status().is_rejected()).unwrap_or(older)
+    }
+
+    /// An unreleased definition can give the released image again. An objection to one of its new inputs says nothing
+    /// against that image, which was also built without them.
+    fn is_final_rejection(&self, name: &Name, current: &Verdict) -> bool {
+        let released = self
+            .judge
+            .as_ref()
+            .ok()
+            .and_then(|judge| listed(judge.last_complete()?, name, self.platform.as_str()));
+        let is_redefined = released.zip(self.subject(name)).is_some_and(|(released, subject)| {
+            subject.image == Some(released.image) && subject.definition != released.definition
+        });
+        current.status().is_rejected() && !(current.is_inherited() && is_redefined)
     }
 
     fn judge_current(&self, name: &Name) -> Verdict {

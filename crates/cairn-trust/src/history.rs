@@ -13,7 +13,8 @@ use cairn_core::tree::Name;
 pub struct History(Vec<(Snapshot, SeenSnapshot)>);
 
 impl History {
-    /// A signature counts here if its key was valid when the snapshot was made, and is not revoked.
+    /// A signature counts here if its key was valid when the snapshot was made, and is not revoked. The
+    /// releases that the root records need none.
     pub fn read(trust: &Trust) -> Result<History, Stale> {
         let numbers = trust.evidence.numbered("snapshots")?;
         let mut complete = Vec::new();
@@ -24,6 +25,11 @@ impl History {
                 candidates?.into_iter().filter(|one| one.is_complete).map(|one| (one.snapshot, one.seen)),
             );
         }
+        let recorded = trust.past.releases().filter(|seen| complete.iter().all(|(_, other)| other != seen));
+        let recorded: Vec<_> =
+            recorded.filter_map(|seen| Some((freshness::remembered(trust, seen)?, seen))).collect();
+        complete.extend(recorded);
+        complete.sort_by_key(|(_, seen)| seen.number);
         Ok(History(complete))
     }
 
@@ -35,7 +41,11 @@ impl History {
         self.0.iter().map(|(snapshot, _)| snapshot)
     }
 
-    /// The first snapshot after number `since` that drops the package, other than for a new objection.
+    pub(crate) fn seen(&self) -> impl Iterator<Item = SeenSnapshot> {
+        self.0.iter().map(|(_, seen)| *seen)
+    }
+
+    /// The first snapshot after number `since` that [`drops`] the package.
     pub fn withdrawal(&self, evidence: &Evidence, name: &Name, platform: &str, since: i64) -> Option<i64> {
         let mut steps = self.snapshots().zip(self.snapshots().skip(1));
         let step = steps
@@ -44,14 +54,9 @@ impl History {
     }
 }
 
-/// Whether `after` leaves out a package that `before` lists, other than for a dispute or a new objection.
-pub(crate) fn drops(
-    evidence: &Evidence,
-    before: &Snapshot,
-    after: &Snapshot,
-    name: &Name,
-    platform: &str,
-) -> bool {
+/// Whether `after` leaves out a package that `before` lists, other than for a dispute or a new objection. That is how
+/// earlier releases withdrew a package. Today's snapshots explain each such gap with [`Objection::Removal`].
+pub fn drops(evidence: &Evidence, before: &Snapshot, after: &Snapshot, name: &Name, platform: &str) -> bool {
     let Some(entry) = listed(before, name, platform) else { return false };
     let is_about_it = |objection: &Objection| {
         objection.definition() == entry.definition

@@ -45,7 +45,7 @@ pub struct Judge {
     /// Seconds since 1970.
     pub now: i64,
     seen: Option<SeenSnapshot>,
-    /// The snapshot that was seen, if none is in force.
+    /// The last release that this client has seen or the root records, if no snapshot is in force.
     remembered: Option<Snapshot>,
     /// The objections that recent snapshots name, which stand even if their files are gone, and all withdrawals.
     pub named: Vec<Objection>,
@@ -71,15 +71,18 @@ impl Judge {
             Ok(recent) => (freshness::in_force(&trust, &recent, seen, now), recent),
             Err(unreadable) => (Err(unreadable), Vec::new()),
         };
-        let named: BTreeSet<Objection> =
-            recent.iter().flat_map(|one| one.snapshot.objections.clone()).collect();
-        let mut named = Vec::from_iter(named);
+        let last_known = seen.into_iter().chain(trust.past.last_release()).max_by_key(|one| one.number);
+        let remembered =
+            last_known.filter(|_| fresh.is_err()).and_then(|one| freshness::remembered(&trust, one));
+        // A release that has lost all its signers is not among the recent ones, but its objections stand.
+        let is_superseded =
+            |old: &Snapshot| recent.iter().any(|one| one.is_complete && one.seen.number > old.number);
+        let snapshots =
+            recent.iter().map(|one| &one.snapshot).chain(remembered.iter().filter(|old| !is_superseded(old)));
+        let named: BTreeSet<&Objection> = snapshots.flat_map(|one| &one.objections).collect();
+        let mut named: Vec<Objection> = named.into_iter().filter(|one| !one.is_removal()).cloned().collect();
         let withdrawals = withdrawals::standing(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
         withdrawals.iter().for_each(|one| withdrawals::add(&mut named, one.named.clone()));
-        let remembered = match (&fresh, seen) {
-            (Err(_), Some(seen)) => freshness::remembered(&trust, seen),
-            _ => None,
-        };
         Ok(Judge {
             remembered,
             trust,
@@ -112,7 +115,7 @@ impl Judge {
         self.bad_news.get_or_init(find).as_ref().map_err(|why| DirectoryError::Repeated(why.clone()))
     }
 
-    /// The last release: the newest snapshot that is complete, or was when this client saw it. It may have expired.
+    /// The last release: the newest snapshot that is complete, or is known to have been. It may have expired.
     pub fn last_complete(&self) -> Option<&Snapshot> {
         let complete = self.recent.iter().find(|one| one.is_complete).map(|one| &one.snapshot);
         self.snapshot()

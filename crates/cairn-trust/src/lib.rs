@@ -30,6 +30,7 @@ pub mod inputs;
 pub mod judge;
 mod lock;
 pub mod near_miss;
+pub mod past;
 pub mod people;
 pub mod pins;
 pub mod policy;

@@ -37,7 +37,7 @@
 //! never reach is refused when the policy is loaded, not when an image is.
 
 use crate::people::{People, Person, Role};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The whole policy.
@@ -97,7 +97,7 @@ pub struct SnapshotRule {
 }
 
 /// What an image of a group needs.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Group {
     /// People who proposed the definition.
@@ -180,6 +180,11 @@ impl Policy {
     /// Whether it has the table `[sets]`, as every tree does that `cairn policy setup` starts.
     pub fn has_sets(&self) -> bool {
         self.sets.is_some()
+    }
+
+    /// The groups that `[sets]` names.
+    pub fn per_image(&self) -> &[String] {
+        self.sets.as_ref().map_or(&[], |sets| &sets.per_image)
     }
 
     /// Whether each vote for an image of this group gets a signature that podman can read.

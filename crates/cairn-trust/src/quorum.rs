@@ -28,6 +28,7 @@ mod objections;
 
 pub use objections::{Dissent, Said};
 
+use crate::past::Past;
 use crate::people::People;
 use crate::policy::Policy;
 use crate::statement::{Entry, Objection, Reproduction, Statement};
@@ -95,6 +96,8 @@ pub struct Rules<'a> {
     pub policy: &'a Policy,
     /// Who they are.
     pub people: &'a People,
+    /// What was ended under earlier roots.
+    pub past: &'a Past,
     /// How many roots settle a disagreement.
     pub root_threshold: usize,
 }
@@ -212,11 +215,23 @@ pub fn objections(question: &Question, signed: &[Signed], rules: Rules<'_>) -> V
 /// Pure.
 pub fn open(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Vec<Dissent> {
     let count = count::all(question, signed, rules);
-    count.objections.open(question.image, rules).cloned().collect()
+    count.objections.open(question, rules).cloned().collect()
+}
+
+/// Those of the named objections that enough roots have settled for this image. Pure.
+pub(crate) fn settled(
+    question: &Question,
+    signed: &[Signed],
+    rules: Rules<'_>,
+    mut names: Vec<String>,
+) -> Vec<String> {
+    let objections = count::all(question, signed, rules).objections;
+    names.retain(|name| objections.is_settled(question, name, rules));
+    names
 }
 
 /// Why the image may not stand in a snapshot, in a sentence: it has an open objection, or
 /// the roots settled for another. Pure.
 pub fn disputed(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Option<String> {
-    count::all(question, signed, rules).objections.against(question.image, rules)
+    count::all(question, signed, rules).objections.against(question, rules)
 }

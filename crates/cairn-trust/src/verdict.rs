@@ -17,7 +17,7 @@ pub enum Status {
     /// An expired snapshot, a rollback, unreadable files, or an image that nobody recorded.
     #[default]
     Refused,
-    /// A maintainer withdrew it, or its package was taken out of `digests/`.
+    /// A maintainer withdrew it.
     Withdrawn,
     /// Somebody got another image, and the roots have not settled that.
     Disputed,

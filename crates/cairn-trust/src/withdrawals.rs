@@ -45,6 +45,18 @@ pub fn add(named: &mut Vec<Objection>, withdrawal: Objection) {
     }
 }
 
+/// Each withdrawal that enough reinstatements name, with its image.
+pub(crate) fn ended(signed: &[Signed], rules: Rules<'_>) -> Vec<(Digest, Digest)> {
+    let mut named = BTreeSet::new();
+    for one in signed {
+        // Only pairs that a withdrawal has, so that one maintainer cannot make the list huge.
+        if let Statement::Withdrawal(said) = &one.statement {
+            named.extend(said.entries.iter().map(|entry| (one.digest, entry.image)));
+        }
+    }
+    named.into_iter().filter(|(withdrawal, image)| has_ended(*withdrawal, *image, signed, rules)).collect()
+}
+
 fn has_ended(withdrawal: Digest, image: Digest, signed: &[Signed], rules: Rules<'_>) -> bool {
     let people = signed.iter().filter_map(|one| match &one.statement {
         // It names the withdrawal by its hash, so an old reinstatement cannot end a later withdrawal of the same image.
@@ -53,7 +65,8 @@ fn has_ended(withdrawal: Digest, image: Digest, signed: &[Signed], rules: Rules<
         }
         _ => None,
     });
-    people.collect::<BTreeSet<_>>().len() >= rules.policy.snapshot.threshold as usize
+    rules.past.has_reinstated(withdrawal, image)
+        || people.collect::<BTreeSet<_>>().len() >= rules.policy.snapshot.threshold as usize
 }
 
 /// The signer, if that is a maintainer whose key counted at the time.

@@ -103,7 +103,7 @@ fn roots_are_shown_what_they_settle() {
         [vote(0), other_image(30), dispute(40, NOW - 5), other_image(77), dispute(0, NOW + 90 * 86_400)];
     let people = people();
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
+    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     let raised = objections(&question(), &all, rules);
     let names: Vec<String> = raised.iter().map(Dissent::name).collect();
     assert_eq!(names, [format!("p3 {}", all[1].digest), format!("p4 {}", all[2].digest)]);
@@ -147,7 +147,7 @@ fn an_author_does_not_review_his_own_work() {
         vote(0),
         vote(20),
     ];
-    let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
+    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     let refusal = refused(decide(&question(), &own, rules), "0 of 1 reviewers");
     assert!(refusal.tally.ignored.contains(&("1.sig".into(), Ignored::OwnWork("p0".into()))));
     // Nor when the review is read before the proposal.
@@ -204,7 +204,7 @@ fn a_key_counts_from_its_first_day_and_until_before_its_last() {
     let all = people().iter().filter(|p| p.id != "p2").cloned().chain([short]).collect::<Vec<_>>();
     let people = People::new(all).expect("nobody shares a key");
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
+    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     for (timestamp, counts) in
         [(NOW - 4 * day - 1, false), (NOW - 4 * day, true), (NOW - 2 * day - 1, true), (NOW - 2 * day, false)]
     {
@@ -218,7 +218,7 @@ fn a_key_counts_from_its_first_day_and_until_before_its_last() {
 fn an_opinion_on_something_else_does_not_count() {
     let people = people();
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
+    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     type Change = fn(&mut Opinion);
     let changes: [Change; 2] = [|o| o.name = "core/xz".into(), |o| o.definition = Digest::of(b"another")];
     for change in changes {
@@ -249,7 +249,7 @@ fn a_revoked_key_counts_for_nothing_it_ever_signed() {
     let all = people().iter().filter(|p| p.id != "p2").cloned().chain([revoked]).collect::<Vec<_>>();
     let people = People::new(all).expect("nobody shares a key");
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, root_threshold: 2 };
+    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     let votes: Vec<_> = read_by_two().into_iter().chain([vote(0), vote(20)]).collect();
     refused(decide(&question(), &votes, rules), "1 of 2 reproducers");
     let alarm: Vec<_> = read_by_two().into_iter().chain([vote(0), vote(10), other_image(20)]).collect();

@@ -231,7 +231,7 @@ proptest! {
             let by = turn.index(signed.len());
             signed.rotate_left(by);
         }
-        let rules = Rules { policy: &policy, people: &registered, root_threshold };
+        let rules = Rules { policy: &policy, people: &registered, past: &Default::default(), root_threshold };
         let answer = decide(&question(), &signed, rules);
         prop_assert_eq!(answer.is_ok(), holds(&people, &all, &need, root_threshold), "{:?}", answer);
     }

@@ -61,8 +61,7 @@ class Chain(unittest.TestCase):
         world = World(signed())
         old = f"{TOP}@{world.recorded(TOP)}"
         self.assertTrue(world.skopeo_takes(old))
-        world.record(TOP, None)
-        world.snapshot()
+        world.cairn("ada", "withdraw", TOP)
         self.assertIn("loses its votes", world.publish())
         self.assertIn("withdrawn", (world.site / TOP / "index.html").read_text())
         world.release(TOP, "2")

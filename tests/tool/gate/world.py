@@ -91,7 +91,7 @@ class World:
         return next((f"sha256:{image}" for image, base, _ in lines if name == f"core/{base}"), None)
 
     def record(self, name: str, image: str | None) -> None:
-        """Edits digests/ by hand. No image withdraws the package."""
+        """Edits digests/ by hand. No image removes the package."""
         file, old = self.tree / "digests/core.txt", self.recorded(name)[7:]
         lines = [line for line in file.read_text().splitlines(keepends=True) if image or old not in line]
         file.write_text("".join(lines).replace(old, image[7:] if image else ""))

@@ -120,7 +120,7 @@ class Leaving(unittest.TestCase):
         self.change_root(team, "cairn key retire bob")
         self.change_root(team, "cairn key revoke bob")
         self.assertIn("1 of 2 reproducers", team.run("ada", "cairn verify app", 4))
-        self.assertEqual(team.verdict(), "refused")
+        self.assertEqual(team.verdict(), "unvouched")
         self.assertFalse(team.skopeo_takes(f"{PALLET}@{team.image()}"))
         team.people.remove("bob")
         team.work()

@@ -54,6 +54,7 @@ impl Proposal {
             ));
         }
         lines.extend(self.ended_objections(|path| old.get(path) != new.get(path)));
+        lines.extend(self.warning_of_loss(root));
         lines.extend(self.shortages(root));
         lines.iter().map(visible_line).collect()
     }
@@ -69,6 +70,11 @@ impl Proposal {
             vec![format!("what still counts of this key: {}", count(text.lines().count(), "statement"))]
         } else if let Some(key) = keys.find(|key| path == format!("keys/{id}/{}", key.file)) {
             vec![format!("the public key {}", key.fingerprint)]
+        } else if path == cairn_trust::past::FILE {
+            let (releases, ended): (Vec<_>, Vec<_>) =
+                text.lines().partition(|line| line.starts_with("released "));
+            let known = format!("what stays known: {}", count(releases.len(), "earlier release"));
+            std::iter::once(known).chain(ended.into_iter().map(str::to_owned)).collect()
         } else if path == "policy.toml" {
             cairn_trust::policy::settings(&text)
         } else {

@@ -26,13 +26,11 @@ impl Session<'_> {
         self.refuse_broken()?;
         // The votes of this very session count.
         let judge = self.gate.judge()?.reopen().map_err(|error| Failure::from(&error))?;
-        let held = hold::lagging(self.gate, &judge)?;
-        for platform in &held {
-            self.output.note(&format!(
-                "{platform} keeps its released images until each changed package has a vote there."
-            ));
+        let held = hold::platforms(self.gate, &judge, named)?;
+        for (platform, condition) in &held {
+            self.output.note(&format!("{platform} keeps its released images until {condition}."));
         }
-        let content = Content::holding(self.gate, &judge, named, &held)?;
+        let content = Content::holding(self.gate, &judge, named, &Vec::from_iter(held.into_keys()))?;
         if let Some(Question { name, platform, .. }) = self.locked_out(&judge, &content) {
             (self.confirm)(&format!(
                 "{name} lacks signatures for {platform}, so completing the snapshot now locks out its users"
@@ -128,9 +126,8 @@ impl Session<'_> {
 
     fn refuse_broken(&self) -> Result<()> {
         if let Some((name, gate)) = self.gate.platforms().find_map(|gate| Some((gate.unreadable()?, gate))) {
-            let failure = Failure::failed(format!(
-                "{name} cannot be read, and a snapshot without it would withdraw it"
-            ));
+            let failure =
+                Failure::failed(format!("{name} cannot be read, and a snapshot without it would remove it"));
             return Err(match self.tree.broken.get(name) {
                 Some(error) => failure.because(error),
                 None => failure.hint(format!("cairn build --dry-run --platform {}", gate.platform())),

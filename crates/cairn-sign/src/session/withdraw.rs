@@ -3,12 +3,13 @@
 use super::Session;
 use crate::snapshot::{Content, hold};
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_trust::directory::WITHDRAWALS;
 use cairn_trust::people::Role;
 use cairn_trust::statement::{Entry, Objection, Reinstatement, Snapshot, Statement, Withdrawal};
 use cairn_trust::trust_state::TrustState;
+use cairn_trust::verdict::Status;
 use cairn_trust::withdrawals;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +23,7 @@ impl Session<'_> {
     ) -> Result<Snapshot> {
         self.needs(Role::Maintainer)?;
         let by_image: BTreeMap<Digest, &Entry> = images.iter().map(|entry| (entry.image, entry)).collect();
-        let Some(reason) = reason else { return self.reinstate(by_image.into_keys().collect(), memory) };
+        let Some(reason) = reason else { return self.reinstate(images, memory) };
         let entries: Vec<Entry> = by_image.into_values().cloned().collect();
         self.sign_withdrawal(&entries, reason)?;
         self.repeat_in_snapshot(&entries, reason, memory)
@@ -57,13 +58,28 @@ impl Session<'_> {
         self.sign_content(Content::holding(gate, judge, &named, &Platform::ALL)?, memory)
     }
 
-    fn reinstate(&mut self, images: Vec<Digest>, memory: TrustState) -> Result<Snapshot> {
+    fn reinstate(&mut self, entries: &[Entry], memory: TrustState) -> Result<Snapshot> {
         let judge = self.gate.judge()?;
+        let images = Vec::from_iter(BTreeSet::from_iter(entries.iter().map(|entry| entry.image)));
+        let is_removed = |entry: &Entry| {
+            let gate = self.gate.on(entry.platform.parse().unwrap_or_default());
+            entry.name.parse().is_ok_and(|name| {
+                let verdict = gate.verdict_on(&name, entry.image);
+                verdict.status() == Status::Withdrawn
+                    && !verdict.is_inherited()
+                    && gate.recorded().get(&name) != Some(&entry.image)
+            })
+        };
         let is_meant =
             |named: &Objection| named.withdrawn_image().is_some_and(|image| images.contains(&image));
         let others: Vec<Objection> = judge.named.iter().filter(|named| !is_meant(named)).cloned().collect();
         let ends: BTreeSet<Digest> =
             judge.withdrawals.iter().filter(|one| is_meant(&one.named)).map(|one| one.statement).collect();
+        if others.len() == judge.named.len() && entries.iter().any(is_removed) {
+            return Err(Failure::failed("there is no withdrawal to take back")
+                .cause("a snapshot withdrew this package by leaving it out, as earlier releases of cairn did")
+                .hint("to bring an image back, restore its definition and release it again"));
+        }
         if !ends.is_empty() {
             let said = Reinstatement { ends: ends.into_iter().collect(), images, timestamp: self.now };
             self.add_to(WITHDRAWALS, "reinstatement", &Statement::Reinstatement(said))?;

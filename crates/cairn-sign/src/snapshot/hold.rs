@@ -3,12 +3,15 @@
 
 use cairn_core::failure::{Result, doing};
 use cairn_core::platform::Platform;
+use cairn_core::tree::Name;
+use cairn_trust::expiry;
 use cairn_trust::gate::Gate;
 use cairn_trust::history::listed;
 use cairn_trust::judge::{Judge, entry};
-use cairn_trust::quorum::{Question, shortfall};
-use cairn_trust::statement::Entry;
+use cairn_trust::quorum::{Question, decide, shortfall};
+use cairn_trust::statement::{Entry, Objection};
 use cairn_trust::verdict::Status;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// How far a platform has followed the changes to its released packages.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -26,8 +29,59 @@ impl Lag {
     }
 }
 
+/// The platforms whose users a snapshot of `digests/` would lock out, each with what it waits for.
+pub fn platforms(gate: &Gate, judge: &Judge, named: &[Objection]) -> Result<BTreeMap<Platform, String>> {
+    let unvoted = |platform| (platform, "each changed package has a vote there".to_owned());
+    let mut held: BTreeMap<_, _> = lagging(gate, judge)?.into_iter().map(unvoted).collect();
+    for side in gate.platforms() {
+        let Some(name) = blocked_update(side, judge, named)? else { continue };
+        // arm64 images can be built from those for amd64.
+        let is_affected =
+            |other: &&Gate| side.platform() == Platform::Amd64 || other.platform() == side.platform();
+        for other in gate.platforms().filter(is_affected).filter(|other| !other.recorded().is_empty()) {
+            held.insert(other.platform(), format!("the update of {name} is trusted or reverted"));
+        }
+    }
+    Ok(held)
+}
+
+/// A package whose released image nobody objects to, and whose new one would be refused: somebody objects to it or to
+/// an input, or it still lacks signatures when the release is about to expire. `judge` and `named` may be newer than
+/// the gate's verdicts.
+fn blocked_update<'a>(gate: &'a Gate, judge: &Judge, named: &[Objection]) -> Result<Option<&'a Name>> {
+    let Some(release) = judge.last_complete() else { return Ok(None) };
+    let deadline = expiry::of_snapshot(release, &judge.trust.policy, judge.now);
+    // The first signer of a snapshot locks nobody out, and the second may bring the missing votes.
+    let could_complete = judge.trust.policy.snapshot.threshold == 1
+        || judge.recent.iter().any(|one| one.seen.number > release.number);
+    let cannot_wait = deadline.is_due && deadline.days_left < expiry::LAST_DAYS && could_complete;
+    let mut blocked = BTreeSet::new();
+    for subject in gate.subjects() {
+        let (name, Some(image)) = (&subject.name, subject.image) else { continue };
+        let question = subject.question(image, judge.now);
+        let released = listed(release, name, &question.platform);
+        if released == Some(&entry(&question)) {
+            continue;
+        }
+        let found = judge.trust.signatures(name, &subject.definition).map_err(doing("read signatures/"))?;
+        let is_blocked = subject.needs.keys().any(|input| blocked.contains(input))
+            || gate.verdict(name).status().is_rejected()
+            || named.iter().any(|one| one.withdrawn_image() == Some(image))
+            || !judge.disputed(&question).map_err(doing("read signatures/"))?.is_empty()
+            || cannot_wait && decide(&question, &found.signed, judge.trust.rules()).is_err();
+        if !is_blocked {
+            continue;
+        }
+        if released.is_some_and(|old| !gate.verdict_on(name, old.image).status().is_rejected()) {
+            return Ok(Some(name));
+        }
+        blocked.insert(name);
+    }
+    Ok(None)
+}
+
 /// The platforms whose users would be locked out by a release for the other one.
-pub fn lagging(gate: &Gate, judge: &Judge) -> Result<Vec<Platform>> {
+fn lagging(gate: &Gate, judge: &Judge) -> Result<Vec<Platform>> {
     let used: Vec<&Gate> = gate.platforms().filter(|gate| !gate.recorded().is_empty()).collect();
     let [first, second] = used[..] else { return Ok(Vec::new()) };
     let (a, b) = (lag(first, judge)?, lag(second, judge)?);

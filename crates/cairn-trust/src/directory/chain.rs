@@ -6,6 +6,7 @@ use super::{
     root_directory, root_signers, root_versions,
 };
 use crate::envelope::Keyring;
+use crate::past::Past;
 use crate::policy::Algorithms;
 use crate::roots::{self, Signers, Unaccepted};
 use crate::statement::Root;
@@ -25,14 +26,26 @@ impl Trust {
 
     fn under(
         evidence: &Evidence,
-        (root, digest): (Root, Digest),
+        document: (Root, Digest),
         files: TrustFiles,
         known: Option<KnownRoot>,
     ) -> Result<Trust> {
-        files.check(&root)?;
+        files.check(&document.0)?;
+        let trust = Trust::unchecked(evidence, document, files)?;
+        trust.follow(known)?;
+        Ok(trust)
+    }
+
+    /// Believes the root and the files as they are given, so it must not leave this crate.
+    pub(crate) fn unchecked(
+        evidence: &Evidence,
+        (root, digest): (Root, Digest),
+        files: TrustFiles,
+    ) -> Result<Trust> {
         let people = files.people()?;
         let policy = files.policy(&people)?;
-        let trust = Trust {
+        Ok(Trust {
+            past: Past::read(&files),
             keyring: files.keyring(&people, &policy)?,
             known: KnownRoot { version: root.version, digest },
             pending: None,
@@ -42,9 +55,7 @@ impl Trust {
             people,
             root,
             files,
-        };
-        trust.follow(known)?;
-        Ok(trust)
+        })
     }
 
     /// The root before `newest`, provided that `newest` lacks signatures. Damage to the files of a root that is in

@@ -125,7 +125,7 @@ impl Evidence {
         Ok(paths)
     }
 
-    pub(super) fn signed_packages(&self) -> Result<Vec<Name>> {
+    pub(crate) fn signed_packages(&self) -> Result<Vec<Name>> {
         Ok(self.names("signatures")?.iter().filter_map(|flat| Name::from_flat(flat).ok()).collect())
     }
 

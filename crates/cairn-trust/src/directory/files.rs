@@ -133,7 +133,7 @@ impl TrustFiles {
 
     /// Files that are neither the policy nor a person's, nor named by a person.
     pub fn strangers(&self, people: &People) -> Vec<&str> {
-        let mut known = BTreeSet::from(["policy.toml".to_owned()]);
+        let mut known = BTreeSet::from(["policy.toml", crate::past::FILE].map(str::to_owned));
         for person in people.iter() {
             known.insert(format!("keys/{}/person.toml", person.id));
             known.extend(person.keys.iter().flat_map(|key| self.kept_lists(&person.id, key)));

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 const NEVER_LISTED: &str = "no snapshot has listed this image";
-const WITHDRAWN: &str = "withdrawn: the tree no longer records this package";
+const UNRECORDED: &str = "the tree does not record this package";
 
 impl Gate {
     /// Name, version and digest of every image that a snapshot has listed or somebody has voted for.
@@ -80,7 +80,7 @@ impl Gate {
         let Ok(judge) = &self.judge else {
             return match self.recorded.contains_key(name) {
                 true => Verdict::new(Status::Unsigned, [NO_SIGNERS.to_owned()]),
-                false => Verdict::new(Status::Withdrawn, [WITHDRAWN, NO_SIGNERS].map(str::to_owned)),
+                false => Verdict::new(Status::Refused, [UNRECORDED, NO_SIGNERS].map(str::to_owned)),
             };
         };
         let versions = self.versions(judge, name);
@@ -108,9 +108,6 @@ impl Gate {
             .is_ok_and(|newest| listed(newest, name, platform).is_some() && !lists_it(newest));
         let mut verdict =
             if is_defined && !is_superseded { judge.judge(version) } else { judge.judge_older(version) };
-        if self.is_dropped(name) {
-            verdict.lower(Status::Withdrawn, WITHDRAWN);
-        }
         let history = judge.history().ok();
         let Some((history, last)) =
             history.and_then(|all| Some((all, all.snapshots().rfind(|s| lists_it(s))?)))
@@ -142,6 +139,7 @@ impl Gate {
             let successor = judge.snapshot().ok().and_then(|newest| listed(newest, name, platform));
             let since = match successor.filter(|successor| successor.image != version.image) {
                 Some(successor) => format!("the current image is {}", successor.image),
+                None if !self.recorded.contains_key(name) => "the package has no current image".to_owned(),
                 None => "the tree has moved on".to_owned(),
             };
             let why = format!("replaced: it was trusted in snapshot {}, and {since}", last.number);
@@ -154,10 +152,9 @@ impl Gate {
     fn is_wholly_trusted(&self, judge: &Judge, history: &History, snapshot: &Snapshot) -> bool {
         let passes = |entry: &Entry| {
             Question::about(entry, judge.now).is_some_and(|question| {
-                !self.on(entry.platform.parse().unwrap_or_default()).is_dropped(&question.name)
-                    && history
-                        .withdrawal(&judge.trust.evidence, &question.name, &entry.platform, snapshot.number)
-                        .is_none()
+                history
+                    .withdrawal(&judge.trust.evidence, &question.name, &entry.platform, snapshot.number)
+                    .is_none()
                     && judge.judge_older(&question).is_trusted()
             })
         };

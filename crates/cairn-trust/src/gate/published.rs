@@ -2,7 +2,7 @@
 //! the Containerfiles.
 
 use super::{Gate, Source};
-use crate::bundle::{DROPPED, dropped_prefix};
+use crate::bundle::DROPPED;
 use crate::envelope::MAX_FILE;
 use crate::history::{History, listed};
 use crate::inputs;
@@ -11,7 +11,7 @@ use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 impl Gate {
@@ -30,21 +30,12 @@ impl Gate {
         let evidence = &judge.trust.evidence;
         let dropped = evidence.read(DROPPED, MAX_FILE).unwrap_or_default();
         let dropped = String::from_utf8_lossy(&dropped);
-        let dropped_definitions: BTreeSet<_> = dropped.lines().filter_map(|line| line.parse().ok()).collect();
-        let mut dropped: BTreeSet<Name> = dropped
-            .lines()
-            .filter_map(|line| line.strip_prefix(&dropped_prefix(platform))?.parse().ok())
-            .collect();
+        // The names in the list are only for earlier releases of cairn.
+        let dropped_definitions = dropped.lines().filter_map(|line| line.parse().ok()).collect();
         let entries = judge.last_complete().into_iter().flat_map(|snapshot| &snapshot.entries);
         let (mut subjects, mut recorded) = (Vec::new(), BTreeMap::new());
         for entry in entries.filter(|entry| entry.platform == platform.as_str()) {
             let Ok(name) = entry.name.parse::<Name>() else { continue };
-            if dropped_definitions.contains(&entry.definition) {
-                // Its name is in the list only for earlier releases.
-                dropped.remove(&name);
-            } else if dropped.contains(&name) {
-                continue;
-            }
             recorded.insert(name.clone(), entry.image);
             // A site that withholds the text cannot hide the inputs: a package without a subject is refused.
             subjects.extend(inputs::text(evidence, &entry.definition).map(|text| Subject {
@@ -57,7 +48,7 @@ impl Gate {
                 text: text.into(),
             }));
         }
-        Gate::new(platform, Ok(judge), subjects, recorded, Source::Publisher { dropped, dropped_definitions })
+        Gate::new(platform, Ok(judge), subjects, recorded, Source::Publisher { dropped_definitions })
     }
 
     /// Whether there is no tree, and the evidence has no current definition of the package either.

@@ -74,7 +74,7 @@ pub(super) fn must_be_kept(statement: &Statement, judge: &Judge) -> bool {
 fn adds_objections(pending: &Snapshot, complete: Option<&Snapshot>) -> bool {
     let (number, known) = complete.map_or((0, &[][..]), |last| (last.number, &last.objections));
     (0..=freshness::MAX_GAP).contains(&(pending.number - number))
-        && pending.objections.iter().any(|named| !known.contains(named))
+        && pending.objections.iter().any(|named| !named.is_removal() && !known.contains(named))
 }
 
 fn contradicts_a_snapshot(vote: &Reproduction, judge: &Judge) -> bool {

@@ -124,7 +124,7 @@ impl Judge {
                     let name = inputs::package_of(&self.trust.evidence, definition);
                     add(*image, platform, (*definition, name), accusation);
                 }
-                Objection::Withdrawal { .. } => {}
+                Objection::Withdrawal { .. } | Objection::Removal { .. } => {}
             }
         }
         doubted.extend(&accused);

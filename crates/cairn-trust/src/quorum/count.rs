@@ -207,7 +207,7 @@ impl Count<'_> {
 
     /// Rules 2 to 6 over what was taken in.
     pub fn answer(mut self) -> Result<Verified, Refusal> {
-        let against = self.objections.against(self.question.image, self.rules);
+        let against = self.objections.against(self.question, self.rules);
         let mut reasons: Vec<Reason> = against.into_iter().map(Reason::Disagreement).collect();
         self.count_reviews();
         self.tally.votes = std::mem::take(&mut self.votes).into_values().map(|(_, vote)| vote).collect();

@@ -1,6 +1,6 @@
 //! Rule 2: who got something else, and what the roots settled.
 
-use super::Rules;
+use super::{Question, Rules};
 use crate::statement::Settlement;
 use cairn_core::date;
 use cairn_core::digest::Digest;
@@ -86,23 +86,25 @@ impl Objections {
     }
 
     /// Why the image must not be used, in a sentence; `None` if nothing stands against it.
-    pub fn against(&self, image: Digest, rules: Rules<'_>) -> Option<String> {
+    pub fn against(&self, question: &Question, rules: Rules<'_>) -> Option<String> {
+        let image = question.image;
         let settled_for: BTreeSet<Digest> = self.settlements.values().map(|(_, image, _)| *image).collect();
         let other = |o: &&Digest| **o != image && self.roots(|s| s.1 == **o) >= rules.root_threshold;
         if let Some(other) = settled_for.iter().find(other) {
             return Some(format!("not everybody got this image: the roots settled for {other}"));
         }
-        let open: Vec<String> = self.open(image, rules).map(Dissent::to_string).collect();
+        let open: Vec<String> = self.open(question, rules).map(Dissent::to_string).collect();
         (!open.is_empty()).then(|| format!("not everybody got this image: {}", open.join("; ")))
     }
 
     /// Those that too few roots have settled for this image by name.
-    pub fn open(&self, image: Digest, rules: Rules<'_>) -> impl Iterator<Item = &Dissent> {
-        self.raised.iter().filter(move |objection| {
-            let name = objection.name();
-            let settled = self.roots(|(_, right, settles)| *right == image && settles.contains(&name));
-            settled < rules.root_threshold
-        })
+    pub fn open(&self, question: &Question, rules: Rules<'_>) -> impl Iterator<Item = &Dissent> {
+        self.raised.iter().filter(move |dissent| !self.is_settled(question, &dissent.name(), rules))
+    }
+
+    pub fn is_settled(&self, question: &Question, name: &String, rules: Rules<'_>) -> bool {
+        let roots = self.roots(|(_, right, settles)| *right == question.image && settles.contains(name));
+        roots >= rules.root_threshold || rules.past.has_settled(question, name)
     }
 
     /// How many roots' newest settlement is so.

@@ -1,6 +1,6 @@
 //! The bad news that a snapshot repeats, so that it outlives the files in which people signed it.
 //!
-//! All three kinds are written with the same four members, so that verifiers which know only the first still read
+//! All kinds are written with the same four members, so that verifiers which know only the first still read
 //! the snapshot. The others put a text into `person` that can be nobody's name:
 //!
 //! | kind | `person` | `statement` |
@@ -8,12 +8,14 @@
 //! | [`Objection::Dissent`] | who objected | the digest of the bytes that were signed |
 //! | [`Objection::DisputedImage`] | `disputed image` | the image |
 //! | [`Objection::Withdrawal`] | `withdrawn: REASON` | the image |
+//! | [`Objection::Removal`] | `removed package` | its last released image |
 
 use super::Entry;
 use cairn_core::digest::Digest;
 use std::cmp::Ordering;
 
 const DISPUTED: &str = "disputed image";
+const REMOVED: &str = "removed package";
 const WITHDRAWN: &str = "withdrawn: ";
 
 /// What stands against the result of a definition on one platform.
@@ -25,6 +27,8 @@ pub enum Objection {
     DisputedImage { definition: Digest, platform: String, image: Digest },
     /// A maintainer withdrew the image, whichever definition gives it.
     Withdrawal { definition: Digest, platform: String, image: Digest, reason: String },
+    /// The snapshot has no current image of this package, and says nothing against the older ones.
+    Removal { definition: Digest, platform: String, image: Digest },
 }
 
 /// An [`Objection`] as it is written. Nothing is decided from this form.
@@ -42,9 +46,22 @@ impl Objection {
         Objection::Withdrawal { definition, platform, image, reason: reason.to_owned() }
     }
 
+    pub fn removal(entry: &Entry) -> Objection {
+        Objection::Removal {
+            definition: entry.definition,
+            platform: entry.platform.clone(),
+            image: entry.image,
+        }
+    }
+
+    pub fn is_removal(&self) -> bool {
+        matches!(self, Objection::Removal { .. })
+    }
+
     pub fn definition(&self) -> Digest {
         let (Objection::Dissent { definition, .. }
         | Objection::DisputedImage { definition, .. }
+        | Objection::Removal { definition, .. }
         | Objection::Withdrawal { definition, .. }) = self;
         *definition
     }
@@ -69,6 +86,7 @@ impl Objection {
         let (platform, person, statement) = match self {
             Objection::Dissent { platform, person, statement, .. } => (platform, person.clone(), statement),
             Objection::DisputedImage { platform, image, .. } => (platform, DISPUTED.to_owned(), image),
+            Objection::Removal { platform, image, .. } => (platform, REMOVED.to_owned(), image),
             Objection::Withdrawal { platform, image, reason, .. } => {
                 (platform, format!("{WITHDRAWN}{reason}"), image)
             }
@@ -89,6 +107,7 @@ impl From<ObjectionRef> for Objection {
                 Objection::Withdrawal { definition, platform, image: statement, reason: reason.to_owned() }
             }
             None if person == DISPUTED => Objection::DisputedImage { definition, platform, image: statement },
+            None if person == REMOVED => Objection::Removal { definition, platform, image: statement },
             None => Objection::Dissent { definition, platform, person, statement },
         }
     }

@@ -8,4 +8,5 @@ mod older;
 mod pins;
 mod platforms;
 mod published;
+mod removed;
 mod team;

@@ -147,6 +147,7 @@ fn bad_news_about_an_earlier_definition_is_not_reported_as_missing_signatures() 
 fn an_earlier_definition_does_not_hide_bad_news_about_the_current_one() {
     let mut team = Team::released();
     team.add(BASE, &format!("{SCRATCH}\nLABEL version=2"), "base 2");
+    team.release(2);
     team.withdraw("eve", &team.subject(BASE));
     assert_eq!(old_top(&team), Withdrawn);
 }

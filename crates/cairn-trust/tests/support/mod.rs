@@ -109,7 +109,11 @@ pub fn ask(group: &str, extra: impl IntoIterator<Item = Signed>) -> Result<Verif
     let people = people();
     let policy = policy(group, &people);
     let all: Vec<_> = read_by_two().into_iter().chain(extra).collect();
-    decide(&question(), &all, Rules { policy: &policy, people: &people, root_threshold: 2 })
+    decide(
+        &question(),
+        &all,
+        Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 },
+    )
 }
 
 #[track_caller]

@@ -7,14 +7,16 @@ use crate::output::Output;
 use crate::output::prompt;
 use cairn_core::date;
 use cairn_core::failure::Result;
-use cairn_core::text::visible_line;
+use cairn_core::text::{count, visible_line};
 use cairn_publish::export;
 use cairn_review::history::earlier;
 use cairn_trust::authority::Purpose;
+use cairn_trust::policy::Policy;
 use cairn_trust::{expiry, freshness};
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::now;
 use serde_json::json;
+use std::collections::BTreeMap;
 
 pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Result<()> {
     if matches!(command, PolicyCommand::Setup(_) | PolicyCommand::Propose(_) | PolicyCommand::Sign(_)) {
@@ -28,7 +30,8 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
         PolicyCommand::Show(_) => show(workspace, output),
         PolicyCommand::Setup(args) => setup::run(workspace, args, output),
         PolicyCommand::Propose(args) => {
-            let proposal = workspace.proposal()?;
+            let mut proposal = workspace.proposal()?;
+            proposal.check_names()?;
             let root = proposal.draft(args.threshold, args.days)?;
             proposal.propose(&root)?;
             prompt::show_proposed(&root, output);
@@ -71,8 +74,9 @@ fn show(workspace: &Workspace, output: Output) -> Result<()> {
         format!("repository {}", visible_line(&trust.policy.repository)),
     ];
     for person in trust.people.iter() {
-        lines.push(format!("  {} ({}), {} keys", person.id, person.organisation, person.keys.len()));
+        lines.push(format!("  {} ({}), {}", person.id, person.organisation, count(person.keys.len(), "key")));
     }
+    lines.extend(rules(&trust.policy));
     let now = now()?;
     let recent = freshness::recent(&trust, now).unwrap_or_default();
     let snapshot = recent.iter().find(|one| one.is_complete).map(|last| &last.snapshot);
@@ -86,6 +90,10 @@ fn show(workspace: &Workspace, output: Output) -> Result<()> {
         "expires": date::show(trust.root.expires),
         "repository": trust.policy.repository,
         "people": Vec::from_iter(trust.people.iter().map(|person| &person.id)),
+        "groups": BTreeMap::from_iter(trust.policy.groups()),
+        "snapshot_threshold": trust.policy.snapshot.threshold,
+        "snapshot_days": trust.policy.maximum_age.snapshot_days,
+        "signature_days": trust.policy.maximum_age.signature_days,
         "snapshot": snapshot.map(|last| json!({"number": last.number, "expires": date::show(last.expires)})),
     });
     output.result(&lines.join("\n"), event);
@@ -99,4 +107,30 @@ fn show(workspace: &Workspace, output: Output) -> Result<()> {
         .filter(|deadline| deadline.is_due)
         .for_each(|deadline| output.warn(&deadline.to_string()));
     Ok(())
+}
+
+/// In the words of `trust/policy.toml`, with the numbers that it leaves out.
+fn rules(policy: &Policy) -> Vec<String> {
+    let mut lines = vec!["rules".to_owned()];
+    for (name, group) in policy.groups() {
+        lines.push(format!(
+            "  groups.{}: maintainers {}, reviewers {}, reproducers {}, organisations {}, \
+             cpu-vendors {}, engines {}, distributions {}",
+            visible_line(name),
+            group.maintainers,
+            group.reviewers,
+            group.reproducers,
+            group.organisations,
+            group.cpu_vendors,
+            group.engines,
+            group.distributions
+        ));
+    }
+    let age = &policy.maximum_age;
+    lines.push(format!("  snapshot: threshold {}", policy.snapshot.threshold));
+    lines.push(format!(
+        "  maximum-age: snapshot-days {}, signature-days {}",
+        age.snapshot_days, age.signature_days
+    ));
+    lines
 }

@@ -15,6 +15,7 @@ from world import (
     says,
     sign,
     snapshot,
+    snapshot_seen,
     vote,
 )
 
@@ -22,8 +23,10 @@ File = tuple[str, str, dict]
 WITHDRAWALS = "signatures/withdrawals"
 
 
-def case(name: str, expected: str | None, *files: File) -> None:
+def case(name: str, expected: str | None, *files: File, past: str = "") -> None:
     def change(tree: Tree) -> None:
+        if past:
+            tree.put("trust/past.txt", f"{past}\n").root("ada", "bob")
         for number, (directory, who, said) in enumerate(files):
             tree.put(f"{directory}/{number}.sig", sign(who, said))
 
@@ -77,6 +80,17 @@ for package in "core/zlib", "core/renamed":
     case(f"an earlier {package} has a differing vote", ELSEWHERE, voted, differs, *listed)
     case(f"{package} was disputed with an outdated digest", None, dispute)
     case(f"{package} was released with an outdated digest", None, differs, *listed)
+
+ENDED = digest(dump(withdrawal()[2]))
+case("the root records a reinstatement", None, withdrawal(), past=f"reinstated {IMAGE} {ENDED}")
+case("the root records another image's reinstatement", WHY, withdrawal(), past=f"reinstated {OTHER} {ENDED}")
+for image, expected in (IMAGE, None), (OTHER, ELSEWHERE):
+    line = f"settled {OLD} {image} {objection('dan', dispute[2])}"
+    case(f"the root records a settlement for {image[7:15]}", expected, voted, dispute, past=line)
+SECOND = f"released {snapshot_seen(snapshot(number=2)).replace(':', ' ', 1)}"
+case("a recorded release supersedes the one before", "1 of 2 maintainers", release(2)[0], past=SECOND)
+case("deleting a recorded release brings no earlier one back", "0 of 2 maintainers", past=SECOND)
+case("a complete snapshot follows a recorded release", None, release(2)[0], *release(3), past=SECOND)
 
 GONE = {"definition": OLD, "platform": PLATFORM, "person": "dan", "statement": OTHER}
 case(

@@ -53,7 +53,8 @@ def pending(name: str, expected: str | None, who: str = "ada", seen: str = "-", 
 
 WITHDRAWAL = {"definition": DEFINITION, "platform": PLATFORM, "person": "withdrawn: why", "statement": IMAGE}
 pending("a newer image leaves the old one in force", None, entries=[entry(image=OTHER)])
-pending("a dropped package is withdrawn at once", "withdrawn in snapshot 2", entries=[])
+pending("an earlier release's removal withdraws at once", "withdrawn in snapshot 2", entries=[])
+pending("a removal waits for its signatures", None, entries=[], objections=[WITHDRAWAL | {"person": "removed package"}])
 pending("a withdrawal counts at once", "withdrawn: why", objections=[WITHDRAWAL])
 pending("an objection counts at once", DISAGREE, objections=[WITHDRAWAL | {"person": "dan"}])
 pending("only a maintainer withdraws", None, who="bob", entries=[], objections=[WITHDRAWAL])

@@ -4,13 +4,17 @@
 use crate::args::Setup;
 use crate::output::Output;
 use crate::output::prompt::{ask, confirm, show_proposed};
+use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::text::count;
 use cairn_publish::repository::Repository;
 use cairn_sign::ceremony::{self, Answers, DEFAULT_PEOPLE, DEFAULT_REPOSITORY, RootAction};
 use cairn_sign::key::{Addition, NewKey, Owner};
 use cairn_sign::policy::{Proposal, ROOT_DAYS};
 use cairn_trust::directory::{Evidence, TrustFiles};
+use cairn_trust::expiry;
 use cairn_trust::people::{People, Role};
+use cairn_trust::policy::Policy;
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::now;
 use serde_json::json;
@@ -45,7 +49,7 @@ pub fn run(workspace: &Workspace, args: &Setup, output: Output) -> Result<()> {
             )?;
         }
     }
-    sign(workspace, &workspace.proposal()?, args, output)?;
+    sign(workspace, workspace.proposal()?, args, output)?;
     Answers::forget(workspace.root()?);
     conclude(workspace, args, output)
 }
@@ -109,17 +113,20 @@ fn join(workspace: &Workspace, args: &Setup, output: Output) -> Result<()> {
 }
 
 /// Signs the root that is collecting signatures, or a new one if `trust/` has changed or the root is about to expire.
-fn sign(workspace: &Workspace, proposal: &Proposal, args: &Setup, output: Output) -> Result<()> {
+fn sign(workspace: &Workspace, mut proposal: Proposal, args: &Setup, output: Output) -> Result<()> {
     let me = &args.person;
-    let (root, is_new) = match proposal.current() {
+    let (root, is_new) = match proposal.current().cloned() {
         None => (proposal.draft(None, ROOT_DAYS)?, true),
         Some(root) => match RootAction::choose(root.version, proposal.is_pending(), root.expires - now()?) {
             RootAction::Renew => (proposal.draft(None, ROOT_DAYS)?, true),
-            RootAction::Sign if proposal.awaited(root).contains(me) => (root.clone(), false),
+            RootAction::Sign if proposal.awaited(&root).contains(me) => (root, false),
             RootAction::Sign | RootAction::Keep => return Ok(()),
         },
     };
-    let is_confirmed = confirm(workspace.root()?, proposal, &root, args.yes)?;
+    if is_new {
+        proposal.check_names()?;
+    }
+    let is_confirmed = confirm(workspace.root()?, &proposal, &root, args.yes)?;
     let needs_confirmation = !proposal.is_first_ceremony() && proposal.changes_trust(&root);
     if needs_confirmation && !is_confirmed {
         return Err(Failure::usage(
@@ -164,12 +171,25 @@ fn conclude(workspace: &Workspace, args: &Setup, output: Output) -> Result<()> {
         &format!("root {} is in force for {}", trust.root.version, roots.join(", ")),
         json!({"event": "root-in-force", "version": trust.root.version, "fingerprint": trust.known.digest}),
     );
+    output.note(&lifetime(&trust.policy));
     output.note(&format!("Users need its fingerprint: {}", trust.known.digest));
     output.note(
         "Commit trust/. Each image needs a proposal, a review, votes and a snapshot. To see what is next:",
     );
     output.note(&format!("    cairn status --as {}", args.person));
     Ok(())
+}
+
+/// What the snapshot's lifetime costs the team, and what it costs users.
+fn lifetime(policy: &Policy) -> String {
+    let days = policy.maximum_age.snapshot_days;
+    let [lasts, interval] =
+        [days, days - (expiry::notice(days) / DAY) as u32].map(|days| count(days as usize, "day"));
+    format!(
+        "A snapshot lasts {lasts}, so {} must renew it every {interval}; once it expires, users are refused.\n\
+         A site can hide a withdrawal for up to {lasts}. To change this, edit snapshot-days in trust/policy.toml.",
+        count(policy.snapshot.threshold as usize, "maintainer")
+    )
 }
 
 fn pass_on(output: Output) {
