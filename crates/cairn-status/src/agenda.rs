@@ -142,6 +142,7 @@ impl Agenda {
         let (mut agenda, now) = (Agenda::default(), proposal.now);
         let roots = active(&proposal.people, Role::Root, now);
         let is_due = |at: i64| at - now <= expiry::NOTICE;
+        let unusable = proposal.check_names().err().map(|why| why.what);
         match proposal.current() {
             Some(root) if proposal.is_pending() => {
                 let mut awaited = proposal.awaited(root);
@@ -162,6 +163,11 @@ impl Agenda {
                 return agenda;
             }
             Some(root) if !is_due(root.expires) => {}
+            _ if unusable.is_some() => {
+                let text = format!("a correction before the next root ({})", unusable.unwrap_or_default());
+                agenda.add(Duty::Replace, text, roots);
+                return agenda;
+            }
             _ if proposal.to_sign().is_err() => {
                 // Proposing signs nothing. `policy sign` comes next, and shows the change.
                 let task =

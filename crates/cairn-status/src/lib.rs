@@ -73,7 +73,9 @@ pub fn overview(workspace: &Workspace, options: &StatusOptions<'_>) -> Result<Ov
     let publishing = sites.compare(workspace, &gate, &mut overview)?;
     overview.agenda.tasks.sort_by_key(|task| task.duty);
     overview.next = next(workspace, Some(&gate), &overview.agenda, me)?;
-    overview.notes.extend(me.and_then(|me| missing_key(&gate, me, overview.next.get(me)?)));
+    if let Some(me) = me {
+        check_key(workspace, &gate, me, &mut overview)?;
+    }
     if !publishing.is_empty() && !overview.agenda.has_any(Duty::Recover) {
         // Users hear of objections before anything else is done.
         overview.next.entry(me.unwrap_or("this machine").to_owned()).or_default().splice(..0, publishing);
@@ -121,6 +123,7 @@ fn add_agenda(
         _ => current_person(gate, named)?,
     };
     overview.agenda = Agenda::of_tree(&proposal, gate, workspace.store()?, me.as_deref())?;
+    overview.agenda.tasks.extend(repairs::ignored_files(workspace, &overview.agenda)?);
     overview.agenda.tasks.extend(repairs::lost_snapshot(workspace, judge)?);
     overview.agenda.tasks.extend(repairs::lost_people(workspace, &proposal));
     overview.notes.extend(repairs::undo_steps_back(workspace, gate, &mut overview.agenda)?);
@@ -172,18 +175,28 @@ fn next(
     Ok(next)
 }
 
-/// Only the owner knows whether a key is lost or just elsewhere.
-fn missing_key(gate: &Gate, me: &str, commands: &[String]) -> Option<String> {
-    let judge = gate.judge().ok()?;
-    let person = judge.trust.people.get(me)?;
-    let must_sign =
-        commands.iter().any(|command| command.contains(" sign ") && !command.contains(" policy "));
+/// Adds a note if the person is asked to sign, and has no key here. Only the owner knows whether it is lost or just
+/// elsewhere, unless they have replaced it already.
+fn check_key(workspace: &Workspace, gate: &Gate, me: &str, overview: &mut Overview) -> Result<()> {
+    let (Ok(judge), Some(commands)) = (gate.judge(), overview.next.get_mut(me)) else { return Ok(()) };
+    let Some(person) = judge.trust.people.get(me) else { return Ok(()) };
+    let signs = |command: &String| command.contains(" sign ") && !command.contains(" policy ");
+    let must_sign = commands.iter().any(|command| signs(command) || command.contains(" review "));
     if !must_sign || Signer::find(&judge.trust, person, None, judge.now).is_ok() {
-        return None;
+        return Ok(());
     }
-    let old = &person.keys.iter().find(|key| key.is_valid(judge.now))?.fingerprint;
-    Some(format!(
-        "No key of {me} was found here. If it is in a file, sign with --ssh-key FILE. If it is lost, replace it: \
-         cairn key add {me} --ssh NEW.pub && cairn key retire {me} --key {old}"
-    ))
+    let proposal = workspace.proposal()?;
+    let mut proposed = proposal.people.get(me).into_iter().flat_map(|person| &person.keys);
+    if proposed.any(|key| judge.trust.people.owner(&key.fingerprint).is_none()) {
+        commands.retain(|command| !signs(command));
+        overview.next.retain(|_, commands| !commands.is_empty());
+        overview.notes.push(format!("The new key of {me} can sign once the next root is in force."));
+    } else if let Some(old) = person.keys.iter().find(|key| key.is_valid(judge.now)) {
+        overview.notes.push(format!(
+            "No key of {me} was found here. If it is in a file, sign with --ssh-key FILE. If it is lost, replace it: \
+             cairn key add {me} --ssh NEW.pub && cairn key retire {me} --key {}",
+            old.fingerprint
+        ));
+    }
+    Ok(())
 }

@@ -18,6 +18,8 @@ use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+const PAST: &str = "trust/past.txt";
+
 /// A task for each file that git could not merge.
 pub fn conflicts(root: &Path) -> Vec<Task> {
     let git = Git::Clone(root);
@@ -39,7 +41,8 @@ pub fn conflicts(root: &Path) -> Vec<Task> {
 fn resolution(path: &str, sides: [Option<&[u8]>; 2], signatures: impl Fn(&[u8]) -> usize) -> Option<String> {
     let file = quote(path);
     let take = |side: &str| format!("git checkout --{side} -- {file} && git add -- {file}");
-    if !["digests/", "signatures/", "snapshots/", "trust/root/"].iter().any(|top| path.starts_with(top)) {
+    if !["digests/", "signatures/", "snapshots/", "trust/root/", PAST].iter().any(|top| path.starts_with(top))
+    {
         return None;
     }
     Some(match (sides, path.strip_suffix(".sig")) {
@@ -69,6 +72,30 @@ fn signatures(root: &Path, path: &str, document: &[u8]) -> usize {
 /// gpg may split a long root document into packets, but the beginning has its expiry to the second.
 fn head(document: &[u8]) -> &[u8] {
     &document[..document.len().min(400)]
+}
+
+/// A task for each file that makes this clone's definition differ from everybody else's. Signing that definition would
+/// only make the others start another snapshot.
+pub fn ignored_files(workspace: &Workspace, agenda: &Agenda) -> Result<Vec<Task>> {
+    let due: BTreeSet<_> = agenda.tasks.iter().filter_map(|task| task.package.as_ref()).collect();
+    if due.is_empty() {
+        return Ok(Vec::new());
+    }
+    let root = workspace.root()?;
+    let task = |(_, path): (_, String)| {
+        let (command, to_keep) = match path.ends_with('/') {
+            true => ("rmdir", "put a file into it"),
+            false => ("git stash push --all", "use git add --force"),
+        };
+        let text = format!(
+            "the removal of {path}, which git ignores and so nobody else gets (to keep it, {to_keep})"
+        );
+        Task {
+            command: Some(at_top(root, format!("{command} -- {}", quote(&path)))),
+            ..Task::new(Duty::Repair, text)
+        }
+    };
+    Ok(workspace.ignored_files().into_iter().filter(|(name, _)| due.contains(name)).map(task).collect())
 }
 
 /// A task if the tree lacks the snapshot that this machine verified last.
@@ -125,7 +152,7 @@ pub fn restore_trust(workspace: &Workspace) -> Option<String> {
         format!("{restore} -- trust")
     } else {
         // Half of a refused root would stop every command. git cleans only directories that its index lacks.
-        format!("{restore} --staged --worktree -- trust && git clean -fdq -- {next}")
+        format!("{restore} --staged --worktree -- trust && git clean -fdq -- {next} {PAST}")
     };
     Some(at_top(root, command))
 }

@@ -1,9 +1,12 @@
-//! What does not belong in an application's context: cairn's own output, and files that git does not track.
+//! What does not belong in a definition: cairn's own output, and files that git does not track.
 
 use crate::Workspace;
 use cairn_app::context::{self, Outputs};
 use cairn_app::load;
 use cairn_core::failure::Result;
+use cairn_core::tree::{FileKind, Name, Package};
+use cairn_fetch::git::Git;
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 impl Workspace {
@@ -23,7 +26,7 @@ impl Workspace {
         Some(Outputs::of(self.store().ok()?, &application.dir, &file, target))
     }
 
-    /// Call this before an application's image is recorded, signed or called reproducible. Returns whether it warned.
+    /// Call this before an image is recorded, signed or called reproducible. Returns whether it warned.
     pub fn warn_of_untracked_files(&self) -> bool {
         // An application that cannot be read is reported by whatever needs it.
         if let Some(application) = self.application()
@@ -33,6 +36,37 @@ impl Workspace {
             self.ui.warn(&warning);
             return true;
         }
-        false
+        let ignored = self.ignored_files();
+        for path in ignored.iter().map(|(_, path)| path) {
+            self.ui.warn(&format!(
+                "git ignores {path}, so nobody else gets this definition; remove or commit it"
+            ));
+        }
+        !ignored.is_empty()
+    }
+
+    /// The files of a tree's definitions that git ignores, and the empty directories, which it cannot store.
+    /// Only directories end in a slash.
+    pub fn ignored_files(&self) -> Vec<(&Name, String)> {
+        let (None, Ok(root), Ok(tree)) = (self.application(), self.root(), self.tree()) else {
+            return Vec::new();
+        };
+        let list = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--", "packages"];
+        let Ok(ignored) = Git::Clone(root).text(&list) else { return Vec::new() };
+        let (ignored, mut found): (BTreeSet<&str>, _) = (ignored.split('\0').collect(), Vec::new());
+        // A package that is ignored as a whole is not meant to be shared through this repository.
+        let is_shared =
+            |package: &&Package| !ignored.contains(package.path_of(&package.containerfile.path).as_str());
+        for package in tree.packages.values().filter(is_shared) {
+            for file in &package.files {
+                let path = package.path_of(&file.path);
+                if file.kind == FileKind::EmptyDir {
+                    found.push((&package.name, path + "/"));
+                } else if ignored.contains(path.as_str()) {
+                    found.push((&package.name, path));
+                }
+            }
+        }
+        found
     }
 }

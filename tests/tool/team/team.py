@@ -132,11 +132,12 @@ class Team:
     def status(self, who: str = "ada") -> dict:
         return json.loads(self.run(who, f"cairn status --json --as {who}"))
 
-    def obey(self, who: str) -> bool:
-        """Types what `cairn status` prints until it prints nothing. Gives whether there was anything."""
+    def obey(self, who: str, unless: str | None = None) -> bool:
+        """Types what `cairn status` prints, except lines with `unless`. Gives whether there was anything."""
         self.pull(who)
-        for rounds in range(6):
+        for rounds in range(8):
             lines = re.findall(r"^  ((?:cairn|git) .*)", self.run(who, f"cairn status --as {who}"), re.MULTILINE)
+            lines = [line for line in lines if not unless or unless not in line]
             if not lines:
                 return rounds > 0
             for line in lines:

@@ -3,6 +3,7 @@
 use super::{Agenda, Duty, Task};
 use crate::impact::built_here;
 use cairn_build::record::{BuildRecord, Origin};
+use cairn_build::reproduce;
 use cairn_core::failure::Result;
 use cairn_core::hint::{Hint, Scope};
 use cairn_core::platform::Platform;
@@ -44,7 +45,7 @@ impl Agenda {
             return Some(vec![format!("cairn policy sign --as {person}")]);
         }
         if let Some(commands) =
-            [Duty::RenewKey, Duty::ProposeRoot].map(of).into_iter().find(|all| !all.is_empty())
+            [Duty::RenewKey, Duty::ProposeRoot, Duty::Repair].map(of).into_iter().find(|all| !all.is_empty())
         {
             return Some(commands);
         }
@@ -115,7 +116,9 @@ impl Agenda {
             Some(last) => *last += " --snapshot",
             None => signing.push(format!("cairn sign --as {person} --snapshot")),
         }
-        Ok([commands, reading, signing].concat())
+        // People paste the whole list and leave, so nothing may be signed after a review has scrolled past.
+        commands.extend(if reading.is_empty() { signing } else { reading });
+        Ok(commands)
     }
 
     fn tasks_of(&self, person: &str, duty: Duty) -> impl Iterator<Item = &Task> {
@@ -196,8 +199,17 @@ fn objections(
     if !differing.is_empty() {
         commands.push(cairn(platform, &format!("sign --as {person}{}", words(differing))));
     }
-    // Nobody is asked to settle on an image that their own machine did not get.
-    let agrees = |subject: &&&Subject| store.is_none_or(|store| built_here(store, subject) == subject.image);
+    // Nobody is asked to settle on an image that their own machine did not get, or got only once in two builds.
+    let agrees = |subject: &&&Subject| {
+        store.is_none_or(|store| {
+            BuildRecord::load(store, Origin::Built, &subject.definition).ok().flatten().is_some_and(
+                |record| {
+                    Some(record.image) == subject.image
+                        && matches!(reproduce::differed(store, &record), Ok(None))
+                },
+            )
+        })
+    };
     if let Some(Subject { name, image: Some(image), .. }) = disputed.iter().find(agrees) {
         let steps = [format!("reproduce {name}"), format!("sign --as {person} --settle {image} {name}")];
         commands.push(steps.map(|arguments| cairn(platform, &arguments)).join(" && "));

@@ -2,7 +2,7 @@
 
 use super::recorded::Recorded;
 use super::{Duty, Task, active};
-use crate::impact::built_here;
+use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
@@ -42,12 +42,15 @@ pub fn tasks(
 ) -> Result<Vec<Task>> {
     let judge = gate.judge()?;
     let (mut tasks, mut outdated) = (Vec::new(), BTreeSet::<&Name>::new());
+    let mut differing = BTreeSet::<&Name>::new();
     for subject in gate.subjects().iter().filter(|subject| is_asked_for || is_wanted(gate, judge, subject)) {
         let found = judge
             .trust
             .signatures(&subject.name, &subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))?;
-        let package = Package { judge, subject, found: &found, built: built_here(store, subject) };
+        let record = BuildRecord::load(store, Origin::Built, &subject.definition).ok().flatten();
+        let (built, built_at) = record.map(|record| (record.image, record.finished)).unzip();
+        let package = Package { judge, subject, found: &found, built, built_at };
         let is_outdated = package.is_outdated() || subject.needs.keys().any(|input| outdated.contains(input));
         let needs = match (package.step_back(is_outdated), subject.image) {
             (Some(number), _) => {
@@ -65,7 +68,16 @@ pub fn tasks(
             }
         };
         let is_new = subject.image.is_some() && !package.is_listed();
-        for Need { duty, text, people, missing } in needs {
+        if package.built.is_some_and(|built| Some(built) != subject.image)
+            || subject.needs.keys().any(|input| differing.contains(input))
+        {
+            differing.insert(&subject.name);
+        }
+        for Need { duty, text, mut people, missing } in needs {
+            // This machine cannot vote for an image that it did not get, or for one that is built from it.
+            if duty == Duty::Vote && differing.contains(&subject.name) {
+                people.retain(|person| Some(person.as_str()) != me);
+            }
             if is_new && matches!(duty, Duty::Record | Duty::Propose | Duty::Review | Duty::Vote) {
                 finishers.retain(|person| missing == 1 && people.contains(person));
             }
@@ -90,6 +102,8 @@ struct Package<'a> {
     found: &'a FoundSignatures,
     /// What this machine got.
     built: Option<Digest>,
+    /// When it got that.
+    built_at: Option<i64>,
 }
 
 impl Package<'_> {
@@ -176,6 +190,9 @@ impl Package<'_> {
             && let Some((disputed, _)) = self.judge.disputed(&question).unwrap_or_default().first()
         {
             needs.push(self.settlement(disputed));
+        }
+        // No signature helps an image that is built from a disputed one.
+        if verdict.status() == Status::Disputed {
             return needs;
         }
         // Asked for a later day, so that votes are renewed before they expire.
@@ -195,11 +212,17 @@ impl Package<'_> {
 
     fn own_difference(&self, question: &Question, me: &str) -> Option<Need> {
         let (signed, rules) = (&self.found.signed, self.judge.trust.rules());
-        let has_mine = |objections: Vec<quorum::Dissent>| objections.iter().any(|one| one.person == me);
-        let (duty, text) = match has_mine(quorum::objections(question, signed, rules)) {
-            false => (Duty::Dispute, "a dispute, because your build differs"),
-            true if has_mine(quorum::open(question, signed, rules)) => return None,
-            true => (Duty::Rebuild, "another build, because your dispute was settled"),
+        let mut own = quorum::objections(question, signed, rules);
+        own.retain(|one| one.person == me);
+        let objected_at = own.iter().filter_map(|one| Some(one.said.as_ref()?.timestamp)).max();
+        let (duty, text) = if own.is_empty() {
+            (Duty::Dispute, "a dispute, because your build differs")
+        } else if quorum::open(question, signed, rules).iter().any(|one| one.person == me) {
+            return None;
+        } else if objected_at.is_some() && self.built_at > objected_at {
+            (Duty::Replace, "a fix, because your new build also differs from the settled image")
+        } else {
+            (Duty::Rebuild, "another build, because your dispute was settled")
         };
         Some(need(duty, text, vec![me.to_owned()], 1))
     }
