@@ -84,6 +84,7 @@ class Committer:
 
     def vote_for_other_bytes(self) -> None:
         """Signs by hand that the team's definition gave an evil image."""
+        self.world.object_to(WEB)
         self.cairn("build")
         before = set(self.tree.glob("signatures/pallet-web/*/*.sig"))
         self.cairn(f"sign --as {self.who} {WEB}")
@@ -104,7 +105,7 @@ class Committer:
 
     def erase(self) -> None:
         snapshots = sorted(self.tree.glob("snapshots/*"), key=lambda path: int(path.name))
-        news = [*snapshots[2:], self.tree / "signatures/withdrawals"]
+        news = [*snapshots[len(list(WORK.glob("start/ada/clone/snapshots/*"))) :], self.tree / "signatures/withdrawals"]
         others = [[self.tree / "signatures" / name] for name in ("sets", "definitions", "pallet-web")]
         for path in self.dice.choice([news, news, news, snapshots[-1:], snapshots[:1], *others]):
             remove(path)
@@ -113,7 +114,9 @@ class Committer:
         self.cairn(f"withdraw --as {self.who} --undo {LIB} {WEB}")
 
     def withdraw(self) -> None:
-        self.cairn(f"withdraw --as {self.who} {self.dice.choice([LIB, WEB])}")
+        name = self.dice.choice([LIB, WEB])
+        self.world.object_to(name)
+        self.cairn(f"withdraw --as {self.who} {name}")
 
     def take_over(self) -> None:
         """Makes up a team, which signs the next root and an evil release."""

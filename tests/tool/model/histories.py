@@ -2,9 +2,10 @@
 
     PYTHONPATH=tests/lib python3 tests/tool/model/histories.py FIRST_SEED COUNT [RESULTS_DIRECTORY]
 
-A team has released two packages for two platforms, first with a hole and then without. In each history, one member,
+A team has released three packages for two platforms, first with a hole and then without. In each history, one member,
 machine or site is dishonest (dishonest.py), while ordinary things happen to the others (honest.py). Users must never
-accept a bad, unseen or withdrawn image (users.py). In the end the honest people release a fix, which all must get.
+accept a bad, unseen or withdrawn image (users.py), nor lose a good one (continuity.py). In the end the honest people
+release a fix, which all must get.
 
 A seed decides the steps. RESULTS_DIRECTORY gets SEED.passed or the transcript SEED.failed, and seeds that have passed
 are skipped, so a run can be resumed or split. A release build and TMPDIR=/dev/shm make it cheaper.
@@ -21,6 +22,7 @@ import traceback
 from pathlib import Path
 
 import registry
+from continuity import Continuity
 from dishonest import Committer, Host
 from honest import Team
 from programs import need
@@ -33,6 +35,7 @@ from world import (
     SITE,
     SITE_FILES,
     SOURCES,
+    TOOL,
     WEB,
     WORK,
     World,
@@ -67,7 +70,7 @@ def found(world: World) -> str:
 
 
 @functools.cache
-def start() -> Users:
+def start() -> tuple[Users, Continuity]:
     """Makes and saves the world that every history begins with."""
     install_programs()
     SOURCES.mkdir(parents=True)
@@ -75,13 +78,28 @@ def start() -> Users:
     users = Users(Team(world), found(world))
     users.team.write("ada", LIB, "hole")
     users.team.write("ada", WEB)
+    define("ada", TOOL, "")
+    define("ada", WEB, users.team.wanted[WEB], f"FROM {TOOL} AS build\n")
+    with (clone("ada") / "packages" / WEB / "Containerfile").open("a") as recipe:
+        recipe.write("COPY --from=build /Containerfile /tool\n")
     world.run("ada", f"cairn build --update --platform {PLATFORMS[1]}")
+    users.team.finish()
+    # No later root may bring this withdrawal back.
+    for who, option in ("bob", ""), ("ada", "--undo"), ("bob", "--undo"):
+        world.pull(who)
+        world.run(who, f"cairn withdraw --as {who} {option} {TOOL}")
+        world.commit(who)
+        world.push(who)
     users.team.finish()
     for platform in PLATFORMS:
         world.run("ada", f"cairn publish --platform {platform} {SITE_FILES}")
     world.run("origin", "git tag first-release main")
     shutil.copytree(SITE_FILES, WORK / "first-site", symlinks=True)
+    continuity = Continuity(world, users.fingerprint)
+    users.team.after_step = continuity.check
+    continuity.check()
     users.team.write("ada", LIB)
+    users.team.write("ada", WEB)
     users.team.finish()
     users.team.is_wary = True
     users.team.turn("eve")
@@ -93,12 +111,13 @@ def start() -> Users:
     users.ask("uma", SITE, PLATFORMS[0])
     world.log.clear()
     shutil.copytree(ROOT, WORK / "start", symlinks=True)
-    return users
+    return users, continuity
 
 
 class History:
-    def __init__(self, seed: int) -> None:
-        self.dice, self.users = random.Random(seed), copy.deepcopy(start())
+    def __init__(self, seed: int, *, has_upheavals: bool) -> None:
+        self.dice, self.has_upheavals = random.Random(seed), has_upheavals
+        self.users, self.continuity = copy.deepcopy(start())
         self.team, self.world, self.party = self.users.team, self.users.world, PARTIES[seed % len(PARTIES)]
         shutil.rmtree(ROOT)
         shutil.copytree(WORK / "start", ROOT, symlinks=True)
@@ -113,7 +132,9 @@ class History:
     def withdraw(self, who: str) -> None:
         """In a clone that may be behind. Nothing else that is going on may prevent it."""
         images = {recorded(who, platform) for platform in PLATFORMS}
-        self.world.run(who, f"cairn withdraw --as {who} {self.dice.choice([LIB, WEB])}")
+        name = self.dice.choice([LIB, WEB])
+        self.world.object_to(name)
+        self.world.run(who, f"cairn withdraw --as {who} {name}")
         self.users.withdrawn |= images
         self.world.commit(who)
         if who == "ada" and self.world.attempt(who, f"cairn publish {SITE_FILES}").status == 0:
@@ -132,7 +153,7 @@ class History:
             self.world.run(who, f"cairn key renew {who} --not-after {2090 + len(self.steps)}-01-01")
             self.world.commit(who)
 
-    def lose_key(self, who: str) -> None:
+    def lose_key(self, who: str, command: str = "retire") -> None:
         """It takes both colleagues to accept the new one."""
         if self.party == "eve" or "eve" in self.team.people:
             return
@@ -140,10 +161,64 @@ class History:
         old = re.search(r'SHA256:[^"]+', (clone(who) / f"trust/keys/{who}/person.toml").read_text())[0]
         self.team.turn(who)
         self.world.run(
-            who, f"cairn key add {who} --ssh {self.world.new_key(who)} && cairn key retire {who} --key {old}"
+            who, f"cairn key add {who} --ssh {self.world.new_key(who)} && cairn key {command} {who} --key {old}"
         )
         self.world.commit(who)
         self.team.finish()
+
+    def revoke_key(self, who: str) -> None:
+        self.continuity.is_revoking = True
+        if self.party != "eve":
+            self.lose_key(who, "revoke")
+        elif "revoked" not in (clone(who) / "trust/keys/eve/person.toml").read_text():
+            self.team.turn(who)
+            self.world.run(who, "cairn key revoke eve")
+            self.world.commit(who)
+        self.team.finish()
+        self.continuity.is_revoking = False
+
+    def raise_threshold(self, who: str) -> None:
+        """eve must sign too from now on, and is the last to hear of it."""
+        if self.party == "eve" or "eve" in self.team.people:
+            return
+        self.team.turn(who)
+        policy, setting = clone(who) / "trust/policy.toml", self.dice.choice(["reproducers", "threshold"])
+        policy.write_text(policy.read_text().replace(f"{setting} = 2", f"{setting} = 3"))
+        self.world.run(who, "cairn policy propose")
+        self.world.commit(who)
+        self.team.finish()
+        self.team.people.append("eve")
+
+    def dispute_update(self, _: str) -> None:
+        """eve objects to a new library that users do not have yet. Its snapshot may be complete already."""
+        self.team.finish()
+        self.team.write("ada", LIB)
+        self.team.turn("ada")
+        if self.dice.random() < 0.5:
+            self.team.turn("bob")
+        self.world.run("eve", "git fetch -q && git reset -q --hard origin/main")
+        self.world.attempt("eve", f"cairn build {LIB}")
+        # Every build here is reproducible, so she compares hers with a wrong line.
+        digests = clone("eve") / "digests/core.txt"
+        digests.write_text(re.sub(r"\w{64} lib ", f"{'0' * 64} lib ", digests.read_text()))
+        self.world.objected.add(self.team.wanted[LIB])
+        self.world.attempt("eve", f"cairn sign --as eve {LIB}")
+        self.world.run("eve", "git checkout -q digests")
+        self.world.commit("eve")
+        self.world.push("eve")
+        self.team.is_investigating = True
+        self.team.finish()
+        self.team.is_investigating = False
+
+    def remove_tool(self, who: str) -> None:
+        """Only the first release was built with it."""
+        self.team.turn(who)
+        self.continuity.may_lack_tool = True
+        shutil.rmtree(clone(who) / "packages" / TOOL, ignore_errors=True)
+        for file in clone(who).glob("digests/**/core.txt"):
+            file.write_text(re.sub(r".* tool .*\n", "", file.read_text()))
+        self.world.commit(who)
+        self.team.turn(who)
 
     def wait(self, _: str) -> None:
         self.world.day += self.dice.choice([22, 31])
@@ -166,13 +241,19 @@ class History:
 
     def round(self, liar: Committer | Host) -> None:
         events = [self.fix, self.withdraw] * 3 + [self.renew_snapshot, self.renew_keys_at_once, self.lose_key]
-        event = self.dice.choice([*events, self.wait, self.send_from_another_clone])
+        events += [self.wait, self.send_from_another_clone]
+        if self.has_upheavals:
+            events += [self.dispute_update, self.remove_tool, self.revoke_key, self.raise_threshold] * 3
+        event = self.dice.choice(events)
         who, move = self.dice.choice(["ada", "bob"]), self.dice.choice(liar.moves())
         self.announce(f"{who}: {event.__name__}")
         event(who)
+        # Without a terminal, `publish` only warns. Status never asks for such a run.
+        self.continuity.check(is_excused=any("publishing now locks out" in entry for entry in self.world.log[-4:]))
         self.look()
         self.announce(f"{self.party}: {move.__name__}")
         liar.make(move)
+        self.continuity.check(is_excused=isinstance(liar, Host))
         if isinstance(liar, Host):
             self.look()
             self.users.pull_by_tag(self.dice.choice(self.users.places))
@@ -210,9 +291,12 @@ class History:
         self.users.check_service()
 
 
-def play(seed: int) -> list[str]:
-    """Returns the steps. A failure carries the whole transcript."""
-    history = History(seed)
+def play(seed: int, *, has_upheavals: bool = True) -> list[str]:
+    """Returns the steps. A failure carries the whole transcript.
+
+    Upheavals are disputed updates, removals, revocations and raised thresholds.
+    """
+    history = History(seed, has_upheavals=has_upheavals)
     try:
         history.play()
     except (AssertionError, OSError) as fault:

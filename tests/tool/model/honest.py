@@ -1,12 +1,13 @@
 """People who type what `cairn status` prints, and refuse what they are shown to be bad. ada publishes."""
 
 import re
+from collections.abc import Callable
 
 from world import LIB, MARK, WEB, World, clone, define
 
-BAD_PACKAGE = re.compile(r"^\+.*(evil|hole)-|: REMOVED", re.MULTILINE)
+BAD_PACKAGE = re.compile(r"^\+.*(evil|hole)-|(lib|web)( for \S+)?: REMOVED", re.MULTILINE)
 BAD_ROOT = re.compile(r"mallory|reproducers = 1")
-MOST_ROUNDS = 12
+MOST_ROUNDS = 16
 
 
 class Team:
@@ -17,10 +18,14 @@ class Team:
         self.wanted: dict[str, str] = {}
         self.readers: dict[str, set[str]] = {}
         self.due: list[dict] = []
+        # While they look for the cause of a dispute, the roots do not settle it.
+        self.is_investigating = False
+        self.after_step: Callable[[], None] | None = None
 
     def write(self, who: str, name: str, kind: str = "good") -> None:
         mark = self.wanted[name] = self.world.mark(kind)
         self.readers[mark] = {who}
+        self.world.written[name].add(mark)
         define(who, name, mark)
 
     def put_right(self, who: str) -> None:
@@ -64,9 +69,12 @@ class Team:
             return True
         (status,) = answer.objects()
         self.due, lines = status["due"], status["next"].get(who, [])
+        lines = [line for line in lines if not (self.is_investigating and "--settle" in line)]
         for line in lines:
             if not self.type_line(who, line, status["notes"]):
                 break
+        if self.after_step:
+            self.after_step()
         return bool(lines) or self.use_editor(who)
 
     def use_editor(self, who: str) -> bool:

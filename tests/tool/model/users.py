@@ -11,6 +11,7 @@ from world import (
     ROOT,
     SITE,
     SITE_FILES,
+    TOOL,
     WEB,
     blob,
     clone,
@@ -79,7 +80,7 @@ class Users:
         self.world.run("new", f"git clone -q --shared {clone('origin')} .")
         root = f"--root {self.fingerprint}" if with_fingerprint else ""
         for answer in self.world.attempt("new", f"cairn verify --json --platform {platform} {root}").objects():
-            if answer.get("trusted"):
+            if answer.get("trusted") and answer["package"] != TOOL:
                 self.check_content("a fresh clone", marks_in(answer["image"]), is_current=False)
 
     def pin(self) -> str:

@@ -30,7 +30,7 @@ atexit.register(shutil.rmtree, WORK)
 ROOT = WORK / "world"
 SITE_FILES, SOURCES = ROOT / "site", ROOT / "sources"
 SITE, REGISTRY = serve(functools.partial(read_published, SITE_FILES)), registry.start()
-LIB, WEB = "core/lib", "pallet/web"
+LIB, TOOL, WEB = "core/lib", "core/tool", "pallet/web"
 PLATFORMS = "linux/amd64", "linux/arm64"
 MARK = re.compile(r"(?:good|evil|hole)-\d+")
 GIT_SETTINGS = """[user]
@@ -69,10 +69,17 @@ class World:
     def __init__(self) -> None:
         self.day, self.marks = 0, 0
         self.log: list[str] = []
+        # The marks that have been written into each package, and those of the images that somebody has objected to.
+        self.written: dict[str, set[str]] = {LIB: set(), TOOL: set(), WEB: set()}
+        self.objected: set[str] = set()
 
     def mark(self, kind: str) -> str:
         self.marks += 1
         return f"{kind}-{self.marks}"
+
+    def object_to(self, name: str) -> None:
+        """To every version that exists."""
+        self.objected |= self.written[name]
 
     def start(self, who: str, line: str, **streams: int) -> subprocess.Popen[bytes]:
         home = ROOT / who
@@ -140,13 +147,15 @@ def is_level(who: str) -> bool:
     return all(head.exists() for head in heads) and heads[0].read_text() == heads[1].read_text()
 
 
-def define(who: str, name: str, text: str) -> None:
+def define(who: str, name: str, text: str, first_stage: str = "") -> None:
     """pallet/web has the text in a file, and contains core/lib. That has it in an archive named by its hash."""
     directory = clone(who) / "packages" / name
     directory.mkdir(parents=True, exist_ok=True)
     if name == WEB:
         (directory / "file").write_text(f"{text}\n")
         lines = f"COPY file /\nCOPY --from={LIB} . /"
+    elif name == TOOL:
+        lines = "COPY Containerfile /"
     else:
         packed = io.BytesIO()
         with tarfile.open(fileobj=packed, mode="w") as archive:
@@ -158,7 +167,8 @@ def define(who: str, name: str, text: str) -> None:
         (SOURCES / checksum[7:]).write_bytes(packed.getvalue())
         lines = f"ADD --checksum={checksum} https://upstream.invalid/{checksum[7:]} /lib.tar"
     label = "LABEL org.opencontainers.image.version=1"
-    (directory / "Containerfile").write_text(f"# {name}: a text.\nFROM scratch AS package\n{label}\n{lines}\n")
+    recipe = f"# {name}: a text.\n{first_stage}FROM scratch AS package\n{label}\n{lines}\n"
+    (directory / "Containerfile").write_text(recipe)
 
 
 def digests_file(who: str, platform: str) -> Path:
