@@ -77,6 +77,7 @@ impl Judge {
         // A release that has lost all its signers is not among the recent ones, but its objections stand.
         let is_superseded =
             |old: &Snapshot| recent.iter().any(|one| one.is_complete && one.seen.number > old.number);
+        // Pending snapshots count too: stopping an image must not wait for a quorum.
         let snapshots =
             recent.iter().map(|one| &one.snapshot).chain(remembered.iter().filter(|old| !is_superseded(old)));
         let named: BTreeSet<&Objection> = snapshots.flat_map(|one| &one.objections).collect();

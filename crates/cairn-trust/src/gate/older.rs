@@ -108,6 +108,7 @@ impl Gate {
             .is_ok_and(|newest| listed(newest, name, platform).is_some() && !lists_it(newest));
         let mut verdict =
             if is_defined && !is_superseded { judge.judge(version) } else { judge.judge_older(version) };
+        // Votes alone are not a release: people also vote for drafts that are never finished.
         let history = judge.history().ok();
         let Some((history, last)) =
             history.and_then(|all| Some((all, all.snapshots().rfind(|s| lists_it(s))?)))
