@@ -237,7 +237,13 @@ impl Fetcher {
     ) -> Result<(), AttemptError> {
         match place {
             Location::File(path) => Ok(copy_file(path, part)?),
-            Location::Http(url, named) => self.http().download(url, *named, part, progress),
+            Location::Http(url, named) => {
+                let url = match url.split_once("/pool/") {
+                    Some((base, path)) => format!("{base}/pool/{}", escape_plus(path)),
+                    None => url.clone(),
+                };
+                self.http().download(&url, *named, part, progress)
+            }
             Location::Debian(path) => self.debian(path, checksum, part, progress),
             Location::Registry(registry, path) => {
                 self.registry(*registry, path, Some(checksum), part, progress)
@@ -269,7 +275,9 @@ impl Fetcher {
         progress: OnProgress<'_>,
     ) -> Result<(), AttemptError> {
         match Location::parse(&debian::address(base, path), Named::ByUser) {
-            Location::Http(url, named) => self.http().download(&url, named, part, progress),
+            Location::Http(_, named) => {
+                self.http().download(&debian::address(base, &escape_plus(path)), named, part, progress)
+            }
             Location::File(path) => Ok(copy_file(&path, part)?),
             _ => Err(AttemptError::Mirror(variable, base.to_owned())),
         }
@@ -343,6 +351,12 @@ pub(crate) fn limited(
     let mut client = http::Client::default();
     client.limit = limit;
     client.download(url, Named::ByUser, part, progress)
+}
+
+/// A mirror on S3 reads `+` in a path as a blank, so apt escapes it. A query stays as it is.
+fn escape_plus(path: &str) -> String {
+    let (path, query) = path.split_at(path.find('?').unwrap_or(path.len()));
+    path.replace('+', "%2b") + query
 }
 
 /// The last part of a location.

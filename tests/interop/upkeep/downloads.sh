@@ -15,6 +15,13 @@ check "several files are downloaded at once" fetch together
 check "a host that allows one connection gets one" fetch single
 check "Retry-After: 0 does not remove the pauses" fetch busy
 
+echo plus >"$www/debian/pool/a+b"
+package core/plus 1 "$(add debian/pool/a+b '${DEBIAN_MIRROR}/pool/a+b')"
+check "a file with + in its name arrives from a mirror on S3" fetch slow core/plus
+check "also without cairn" env DEBIAN_MIRROR="$site/debian" "$top/plain/fetch" "$(sum "$www/debian/pool/a+b")" \
+    '${DEBIAN_MIRROR}/pool/a+b' "$work/plain"
+rm -r packages/core/plus
+
 fetch slow --all "$work/all" >/dev/null 2>&1 &
 first=$!
 check "two stores fill one directory at once" fetch slow --all "$work/all"

@@ -39,6 +39,8 @@ class Handler(http.server.SimpleHTTPRequestHandler):
 
     def do_GET(self) -> None:
         behaviour = self.path.split("/")[1]
+        # As on S3.
+        self.path = self.path.replace("+", "%20")
         if "/down/" in self.path:
             self.send_error(502)
             return
