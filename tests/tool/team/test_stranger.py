@@ -147,6 +147,8 @@ class Release(unittest.TestCase):
         team.run("ada", self.RELEASE)
         team.run("uma", f"tar -xzf {tree}/out/release/cairn-0.2.0.tar.gz")
         self.assertEqual((WORLD / "uma/bin/cairn").read_text(), self.PROGRAM)
+        sources = [f"sha256:{path.name}" for path in (tree / "out/release/sources").iterdir()]
+        self.assertTrue(any(source in (tree / "packages/user/cairn/Containerfile").read_text() for source in sources))
         shutil.copy(CAIRN, WORLD / "uma/bin/cairn")
         team.run("uma", "bin/cairn verify app")
         team.day = 40
