@@ -8,6 +8,7 @@
 //!                         # CVE-2026-2: LDAP is not built.     or the reason why not
 //! ```
 
+pub(crate) mod fit;
 mod hunks;
 
 use cairn_core::text::cve_numbers;
@@ -62,6 +63,46 @@ impl Fixes {
         let first = cve_numbers(first).into_iter().filter(|number| patched.contains(number));
         let fixed: BTreeSet<String> = cve_numbers(later).into_iter().chain(first).collect();
         fixed.into_iter().filter(|number| !known.contains(number)).collect()
+    }
+
+    /// The CVEs that upstream has fixed in this release, and those of the patches that the definition takes.
+    pub(crate) fn applied(&self, definition: &str) -> BTreeSet<String> {
+        let patterns = patterns(definition);
+        let taken = self.names().filter(|name| patterns.iter().any(|pattern| fits(pattern, name)));
+        let mut cves = self.fixed_upstream();
+        cves.extend(taken.flat_map(|name| [self.cves_of(name), self.cves_in_changelog(name)].concat()));
+        cves
+    }
+
+    /// The texts of the patches for each CVE, in Debian's order.
+    pub(crate) fn patches_by_cve(&self) -> BTreeMap<String, Vec<&str>> {
+        let mut found: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+        for name in self.names() {
+            let mut cves = BTreeSet::from_iter(self.cves_of(name));
+            if cves.is_empty() {
+                cves.extend(self.cves_in_changelog(name));
+            }
+            cves.into_iter().for_each(|cve| found.entry(cve).or_default().push(self.text(name)));
+        }
+        found
+    }
+
+    /// The CVEs that the changelog names up to the first upload of this release, and that need no patch.
+    pub(crate) fn fixed_upstream(&self) -> BTreeSet<String> {
+        let (later, patched) = (self.since_release().0, self.patches_by_cve());
+        let earlier = cve_numbers(&self.changelog[later.len()..]);
+        earlier.into_iter().filter(|cve| !patched.contains_key(cve)).collect()
+    }
+
+    /// The CVEs in the items of the changelog that name a patch of this release.
+    fn cves_in_changelog(&self, patch: &str) -> Vec<String> {
+        let (later, first) = self.since_release();
+        let lines = Vec::from_iter(later.lines().chain(first.lines()));
+        let continues =
+            |line: &str| line.starts_with("  ") && !line.trim_start().starts_with(['*', '-', '+']);
+        let items = lines.chunk_by(|_, next| continues(next));
+        let naming = items.filter(|item| item.iter().any(|line| line.contains(patch)));
+        naming.flatten().flat_map(|line| cve_numbers(line)).collect()
     }
 
     /// The patches that name one of `cves`, and the earlier ones that those build on, in Debian's order.
@@ -190,6 +231,19 @@ mod tests {
             "# CVE-2026-1002: not built.\nRUN grep CVE debian/patches/series | while read -r fix; do :; done";
         assert_eq!(missing(older), ["CVE-2026-1003"]);
         assert_eq!(missing("RUN make").len(), 3);
+    }
+
+    #[test]
+    fn a_patch_is_found_by_the_changelog_if_it_does_not_name_its_cve() {
+        let fixes = Fixes {
+            changelog: "x (1.2-2) sid;\n  * Fixes:\n    - d/p/a.patch,\n      d/p/b.patch (CVE-2026-1001)\n    - d/p/c.patch\n\
+                        x (1.2-1) sid;\n  * New release (CVE-2026-1002)\n"
+                .to_owned(),
+            series: "a.patch\nb.patch\nc.patch".to_owned(),
+            patches: ["a", "b", "c"].map(|name| (format!("{name}.patch"), name.to_owned())).into(),
+        };
+        assert_eq!(fixes.patches_by_cve(), [("CVE-2026-1001".to_owned(), vec!["a", "b"])].into());
+        assert_eq!(fixes.fixed_upstream(), ["CVE-2026-1002".to_owned()].into());
     }
 
     #[test]

@@ -6,6 +6,7 @@
 //! debian      which release in Debian's indexes is a fix, and which the newest
 //! registry    the same for crates, npm and PyPI
 //! patches     Debian's security patches, for definitions that take none yet
+//! other_uploads, ca_list   fixes that only a person can take: patches for other releases, and Mozilla's roots
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
 //! records     the provenance of its new sources
@@ -15,11 +16,13 @@
 
 pub mod apply;
 mod batch;
+mod ca_list;
 pub mod check;
 pub mod commit;
 mod cves;
 mod debian;
 pub mod edit;
+mod other_uploads;
 mod patches;
 pub mod plan;
 mod records;
@@ -64,10 +67,14 @@ impl Release {
 struct Newer {
     /// The newest on the branch in use.
     fix: Option<Release>,
+    /// What to try, in this order, if that does not download.
+    fallbacks: Vec<Release>,
     /// The newest of all, if it is on another branch.
     latest: Option<Release>,
     /// Why a still newer one was passed over.
     objection: Option<String>,
+    /// A newer one that was passed over because its number looks like that of a preview.
+    preview: Option<String>,
 }
 
 /// Sources of one package that should move.
@@ -75,15 +82,27 @@ struct Newer {
 pub struct Proposal {
     pub package: Name,
     pub is_fix: bool,
+    /// It matters only if the proposal before it does not download.
+    is_fallback: bool,
     moves: Vec<(Upstream, Release)>,
     /// If set, the one source keeps its version and gains these.
     patches: Option<Patches>,
 }
 
 impl Proposal {
+    fn new(package: &Name, is_fix: bool, moves: Vec<(Upstream, Release)>) -> Proposal {
+        Proposal { package: package.clone(), is_fix, is_fallback: false, moves, patches: None }
+    }
+
     /// Whether it takes the same releases to the same new ones, whichever of their files it uses.
     fn has_moves(&self, moves: &[(Upstream, Release)]) -> bool {
         moves.iter().all(|(from, to)| self.moves.iter().any(|own| own.0.key() == from.key() && own.1 == *to))
+    }
+
+    /// What a list of updates says of a fallback.
+    fn as_fallback(&self) -> String {
+        let upload = self.moves.first().and_then(|(_, release)| release.debian.as_ref());
+        format!("if that does not download, {} is tried", upload.map_or(self.version(), IndexEntry::revision))
     }
 
     /// The release that it is mainly about.

@@ -25,8 +25,8 @@ pub fn branch(version: &str) -> &str {
 
 /// Whether `version` is a release candidate or a development snapshot, and `current` is not of the same kind.
 pub fn is_prerelease(version: &str, current: &str) -> bool {
-    const WORDS: [&str; 11] =
-        ["alpha", "beta", "cvs", "dev", "git", "hg", "nightly", "pre", "rc", "snapshot", "svn"];
+    const WORDS: [&str; 12] =
+        ["alpha", "beta", "cvs", "dev", "git", "hg", "nightly", "pre", "preview", "rc", "snapshot", "svn"];
     let signs: [fn(&str) -> bool; 4] = [
         |text| text.contains('~'),
         |text| {
@@ -43,6 +43,15 @@ pub fn is_prerelease(version: &str, current: &str) -> bool {
     let extra =
         parts(version).get(2).filter(|_| parts(current).len() == 2).and_then(|part| part.parse::<u32>().ok());
     extra >= Some(50) || signs.iter().any(|sign| sign(version) && !sign(current))
+}
+
+/// Whether a number after the second is one that projects give their previews, as in 1.11.90 and 21.0.99.901.
+pub fn has_preview_number(version: &str) -> bool {
+    version.split('.').skip(2).any(|part| matches!(part.parse(), Ok(90..=99_u32)))
+}
+
+pub fn last_number(version: &str) -> Option<u32> {
+    version.rsplit('.').next()?.parse().ok()
 }
 
 /// A package's version after its source has moved from `old` to `new`. The two may be spelled differently, as

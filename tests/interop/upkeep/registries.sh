@@ -26,9 +26,10 @@ printf '[source.crates-io]\nreplace-with = "mirror"\n[source.mirror]\nregistry =
     install -D /dev/stdin "$CARGO_HOME/config.toml"
 for version in 1.0.0 1.1.0 2.0.0-rc1; do
     pack "$www/npm/left/-/left-$version.tgz" package/version $version
-    echo "\"$version\": {\"dist\": {\"tarball\": \"$site/npm/left/-/left-$version.tgz\"}}," >>"$www/npm/left/index.html"
     pack "$www/simple/snake/snake-${version/-/}.tar.gz" snake/version $version
 done
+echo '{"dist-tags": {"latest": "1.2.0"},
+    "versions": {"1.0.0": {}, "1.1.0": {}, "1.2.0": {"deprecated": "broken"}, "1.3.0": {}, "2.0.0-rc1": {}}}' >"$www/npm/left/index.html"
 
 new_tree registries
 lock 1.0.0 >Cargo.lock
@@ -60,3 +61,17 @@ check "the new hashes are right" "$cairn" build
 check_equal "the crate's next version needs a new reason" 'part-1.0.1/tests/program: a program' "$(unexplained)"
 check_status "a registry that does not answer is not taken for up to date" 0 '1 not checked \(no answer' \
     env NPM_MIRROR="$site/gone" "$cairn" update left
+
+# root BYTE: an entry of Mozilla's list, for a certificate of one byte.
+root() {
+    printf '%s\n' CKO_CERTIFICATE "CKA_LABEL UTF8 \"$1\"" 'CKA_VALUE MULTILINE_OCTAL' "\\\\$1" END \
+        'CKA_TRUST_SERVER_AUTH CK_TRUST CKT_NSS_TRUSTED_DELEGATOR'
+}
+certifi() { pack "$www/simple/certifi/certifi-$1.tar.gz" c/certifi/cacert.pem "$(printf -- '-----BEGIN CERTIFICATE-----\n%s\n' "${@:2}")"; }
+pool=pool/main/c/ca-certificates/ca-certificates_20300101.tar.gz
+pack "$www/debian/$pool" c/mozilla/certdata.txt "$(root 001 && root 002)"
+package core/ca-certificates 20300101 "$(add debian/$pool "\${DEBIAN_MIRROR}/$pool")"
+certifi 2029.12.1 AQ==
+check_status "an older copy of Mozilla's list raises no alarm" 0 '0 remarks' "$cairn" update --fixes ca-certificates
+certifi 2030.2.1 AQ== Aw== BA==
+check_status "a root that Mozilla has dropped is noticed" 0 'has dropped 1 root and added 2' "$cairn" update --fixes ca-certificates

@@ -95,19 +95,19 @@ impl Fetcher {
         Ok(copy_file(&first.unwrap_or_else(with_cargo)?, part)?)
     }
 
-    /// All versions of an npm package. `scratch` is a file to write.
-    pub fn npm_versions(&self, name: &str, scratch: &Path) -> Result<Vec<String>, AttemptError> {
+    /// The JSON that lists an npm package's versions: the registry's, or else npm's. `scratch` is a file to write.
+    pub fn npm_metadata(&self, name: &str, scratch: &Path) -> Result<String, AttemptError> {
         let mirror = self.registries.get(&Registry::Npm).filter(|base| is_http(base));
         if let Some(base) = mirror.cloned().or_else(|| clients::npm_registry(name)) {
             let url = format!("{}/{name}", base.trim_end_matches('/'));
             match self.download_as_npm(&url, scratch, &mut |_| {}) {
-                Ok(()) => return Ok(tarball_versions(&String::from_utf8_lossy(&fs::read(scratch)?), name)),
+                Ok(()) => return Ok(fs::read_to_string(scratch)?),
                 Err(error) if mirror.is_some() || error.is_refusal() => return Err(error),
                 Err(_) => {}
             }
         }
-        let list = clients::ask(Registry::Npm, &["view", name, "versions", "--json"])?;
-        Ok(list.split('"').skip(1).step_by(2).map(str::to_owned).collect())
+        let all = format!("{name}@>=0.0.0");
+        clients::ask(Registry::Npm, &["view", &all, "version", "deprecated", "dist-tags", "--json"])
     }
 
     /// The versions of a Python project that are not yanked, each with the names of its files.
@@ -124,14 +124,4 @@ impl Fetcher {
         let versions = said.lines().find_map(|line| line.strip_prefix("Available versions: "));
         Ok(versions.into_iter().flat_map(|list| list.trim().split(", ")).map(with_files).collect())
     }
-}
-
-/// The versions in the tarball URLs of npm's metadata, which can be far larger than our JSON parser accepts.
-fn tarball_versions(metadata: &str, name: &str) -> Vec<String> {
-    let prefix = format!("{}-", super::file_name(name));
-    let version = |rest: &str| {
-        let file = super::file_name(rest.split('"').nth(1)?);
-        Some(file.strip_prefix(&prefix)?.strip_suffix(".tgz")?.to_owned())
-    };
-    metadata.split("\"tarball\"").skip(1).filter_map(version).collect()
 }

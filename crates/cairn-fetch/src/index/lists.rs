@@ -32,7 +32,9 @@ pub(super) fn refresh(
     report.note("Refreshing Debian's indexes");
     let (mut lists, mut errors) = update(directory, &suites, query)?;
     let lacks = |lists: &[List], name: &str| !lists.iter().any(|list| list.suite == name && !list.is_binary);
-    let is_absent = |error: &String| error.starts_with("404") || error.starts_with("File not found");
+    let is_absent = |error: &String| {
+        ["404", "File not found", "Failed to stat"].iter().any(|start| error.starts_with(start))
+    };
     let mut renamed = Vec::new();
     for suite in suites.iter_mut().filter(|suite| errors.get(&suite.name).is_some_and(is_absent)) {
         if let Some(alias) = suite.alias.filter(|_| lacks(&lists, &suite.name)) {

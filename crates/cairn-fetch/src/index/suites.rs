@@ -7,13 +7,15 @@ use std::path::PathBuf;
 use std::{fs, io};
 
 /// Suites that are always read, each with the name to try in an archive that lacks the first.
-const CURRENT: [(&str, &str); 9] = [
+const CURRENT: [(&str, &str); 11] = [
     ("bookworm", "oldstable"),
     ("bookworm-updates", "oldstable-updates"),
     ("bookworm-security", "oldstable-security"),
+    ("bookworm-backports", "oldstable-backports"),
     ("trixie", "stable"),
     ("trixie-updates", "stable-updates"),
     ("trixie-security", "stable-security"),
+    ("trixie-backports", "stable-backports"),
     ("forky", "testing"),
     ("forky-security", "testing-security"),
     ("sid", "unstable"),

@@ -12,9 +12,8 @@ pub(super) fn builds_on(patch: &str, earlier: &str) -> bool {
 fn lines<'a>(patch: &'a str, signs: &[char]) -> BTreeSet<(&'a str, &'a str)> {
     let (mut file, mut found) = (None, BTreeSet::new());
     for line in patch.lines() {
-        if let Some(header) = line.strip_prefix("+++ ") {
-            // The first directory is `a`, `b` or the like, and a date may follow the path.
-            file = header.split('\t').next().and_then(|path| Some(path.split_once('/')?.1));
+        if line.starts_with("+++ ") {
+            file = changed_file(line);
         } else if let Some(text) =
             line.strip_prefix(signs).filter(|text| text.contains(char::is_alphanumeric))
         {
@@ -22,6 +21,11 @@ fn lines<'a>(patch: &'a str, signs: &[char]) -> BTreeSet<(&'a str, &'a str)> {
         }
     }
     found
+}
+
+/// The path in a line `+++ b/PATH`. The first directory is `a`, `b` or the like, and a date may follow the path.
+pub(super) fn changed_file(line: &str) -> Option<&str> {
+    Some(line.strip_prefix("+++ ")?.split('\t').next()?.split_once('/')?.1.trim_end())
 }
 
 #[cfg(test)]

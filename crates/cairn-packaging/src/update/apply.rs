@@ -36,7 +36,11 @@ impl Updater<'_> {
         match self.mode {
             Mode::Show => {
                 for proposal in proposals {
-                    outcome(proposal, plan(&self.packager, self.branches, proposal, true));
+                    if proposal.is_fallback {
+                        outcome(proposal, Ok(Plan::remark(proposal.as_fallback())));
+                    } else {
+                        outcome(proposal, plan(&self.packager, self.branches, proposal, true));
+                    }
                 }
             }
             Mode::Write => {

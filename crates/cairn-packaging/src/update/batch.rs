@@ -70,12 +70,9 @@ mod tests {
     /// Package x takes an hour.
     fn batches(updates: &str, broken: Option<char>) -> String {
         let names = |word: &str| Vec::from_iter(word.trim_end_matches('!').chars().map(name));
-        let proposals = Vec::from_iter(updates.split(' ').map(|word| Proposal {
-            package: names(word).remove(0),
-            is_fix: !word.ends_with('!'),
-            moves: Vec::new(),
-            patches: None,
-        }));
+        let proposals = Vec::from_iter(
+            updates.split(' ').map(|word| Proposal::new(&names(word)[0], !word.ends_with('!'), Vec::new())),
+        );
         let jobs = Vec::from_iter(proposals.iter().zip(updates.split(' ')).map(|(proposal, word)| Job {
             proposal,
             changed: [proposal.package.clone()].into(),

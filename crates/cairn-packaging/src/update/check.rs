@@ -1,8 +1,9 @@
 //! Looking for newer releases. Every package is either checked, or named with the reason.
 
+use super::other_uploads::Search;
 use super::support::Support;
 use super::upstream::{self, Origin, Upstream};
-use super::{Newer, Proposal, Release, debian, edit, patches, registry};
+use super::{Newer, Proposal, Release, ca_list, debian, edit, patches, registry};
 use crate::Packager;
 use crate::version::{is_pinned, translate};
 use cairn_core::branches::Branches;
@@ -80,7 +81,7 @@ pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options<'_>) -> 
         .filter(|(package, _)| !keeps_version(&package.name))
         .flat_map(|(_, upstreams)| upstreams);
     let led: BTreeSet<_> = leaders.filter(|one| one.is_main).map(Upstream::key).collect();
-    let mut without_fix = Vec::new();
+    let mut sources = Vec::new();
     for (package, upstreams) in &packages {
         // LLVM inside core/rust moves when core/llvm does.
         let own: Vec<&Upstream> = upstreams
@@ -90,14 +91,16 @@ pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options<'_>) -> 
         let support = Support { schedule: options.branches.schedule(&package.name), now: options.now };
         let answers = look_up(packager, index.as_ref(), package, &own, support);
         for (one, answer) in own.iter().zip(&answers) {
-            if answer.as_ref().is_ok_and(|newer| newer.fix.is_none()) {
-                without_fix.push((*package, *one));
-            }
+            let has_fix = answer.as_ref().is_ok_and(|newer| newer.fix.is_some());
+            sources.push((*package, *one, has_fix));
         }
         survey.add(package, own.iter().copied().zip(answers), options);
+        if let Some(list) = own.iter().find(|one| ca_list::applies(one)) {
+            survey.add_ca_list(packager, &package.name, list);
+        }
     }
     if let Some(index) = &index {
-        survey.add_patches(packager, index, &without_fix);
+        survey.add_patches(packager, index, &sources);
     }
     survey.outdated = index.map(|index| index.outdated).unwrap_or_default();
     survey
@@ -137,6 +140,10 @@ fn look_up(
             Err(failure) => vec![Err(no_answer(failure))],
         };
     }
+    let is_borrowed = |one: &Upstream| {
+        one.is_only_patches()
+            && upstreams.iter().any(|other| other.name == one.name && !other.is_only_patches())
+    };
     parallel::map(upstreams, LOOKUPS, |one| {
         let support = if one.is_main { support } else { Support::default() };
         let answer = match one.origin {
@@ -144,6 +151,9 @@ fn look_up(
             Origin::Registry(Registry::Tree) => Err("built from this repository"),
             Origin::Registry(registry) => {
                 return registry::newer(packager, registry, one, support).map_err(no_answer);
+            }
+            Origin::Debian if is_borrowed(one) => {
+                index.ok_or("no index of Debian").map(|index| debian::newer_patches(index, one))
             }
             Origin::Debian | Origin::DebianBinary => {
                 index.ok_or("no index of Debian").and_then(|index| debian::newer(index, one, support))
@@ -167,12 +177,18 @@ impl Survey {
     ) {
         let name = &package.name;
         let (mut fixes, mut version, mut held) = (Vec::new(), None, Vec::new());
-        let mut unchecked = Vec::new();
+        let (mut unchecked, mut alternatives) = (Vec::new(), BTreeMap::new());
         for (one, answer) in answers {
-            let Newer { mut fix, mut latest, objection } = answer.unwrap_or_else(|why| {
+            let Newer { mut fix, fallbacks, mut latest, objection, preview } = answer.unwrap_or_else(|why| {
                 unchecked.push(why);
                 Newer::default()
             });
+            alternatives.insert(one, fallbacks);
+            if let Some(preview) = preview {
+                let remark =
+                    format!("{preview} is not proposed: it is numbered like a preview; --to takes it");
+                self.remarks.push((name.clone(), remark));
+            }
             if options.only_fixes {
                 latest = None;
             } else if let Some(objection) = objection {
@@ -195,12 +211,18 @@ impl Survey {
             version.map(|main| std::iter::once(main).chain(others).collect()).unwrap_or_default();
         for (moves, is_fix) in [(fixes, true), (version, false)] {
             let is_shared = !is_pinned(name, options.branches)
-                && self
-                    .proposals
-                    .iter()
-                    .any(|other| other.has_moves(&moves) && !is_pinned(&other.package, options.branches));
-            if !moves.is_empty() && !is_shared {
-                self.proposals.push(Proposal { package: name.clone(), is_fix, moves, patches: None });
+                && self.proposals.iter().any(|other| {
+                    !other.is_fallback
+                        && other.has_moves(&moves)
+                        && !is_pinned(&other.package, options.branches)
+                });
+            let Some((first, _)) = moves.first().filter(|_| !is_shared) else { continue };
+            let fallbacks = if is_fix { alternatives.remove(first) } else { None };
+            self.proposals.push(Proposal::new(name, is_fix, moves.clone()));
+            for release in fallbacks.into_iter().flatten() {
+                let mut fallback = Proposal { is_fallback: true, ..Proposal::new(name, true, moves.clone()) };
+                fallback.moves[0].1 = release;
+                self.proposals.push(fallback);
             }
         }
         let shown = if options.named { usize::MAX } else { SHOWN };
@@ -215,26 +237,37 @@ impl Survey {
         }
     }
 
-    /// Looks for Debian's patches to sources that have no other fix.
+    fn add_ca_list(&mut self, packager: &Packager<'_>, name: &Name, list: &Upstream) {
+        match ca_list::remark(packager, list) {
+            Ok(remark) => self.remarks.extend(remark.map(|remark| (name.clone(), remark))),
+            Err(why) => {
+                let detail = format!("not compared with Mozilla's list: {}", why.line());
+                self.unchecked.insert(name.clone(), Unchecked { reason: NO_ANSWER, detail });
+            }
+        }
+    }
+
+    /// Looks for Debian's patches. A source that has another fix is marked: that may not download, or lack a patch.
     fn add_patches(
         &mut self,
         packager: &Packager<'_>,
         index: &SourceIndex,
-        sources: &[(&Package, &Upstream)],
+        sources: &[(&Package, &Upstream, bool)],
     ) {
         // These files are current, and too many to ask of the snapshot archive.
         let Fetcher { directories, debian_mirror, .. } = packager.fetcher;
         let fetcher = Fetcher::new(directories.clone(), Mirrors::default(), debian_mirror.clone());
-        let packager = Packager { fetcher: &fetcher, ..*packager };
-        let found = parallel::map(sources, LOOKUPS, |(package, one)| {
-            patches::find(&packager, index, one, &package.recipe.text)
+        let current = &Packager { fetcher: &fetcher, ..*packager };
+        let found = parallel::map(sources, LOOKUPS, |(package, one, _)| {
+            patches::find(current, index, one, &package.recipe.text)
         });
-        for (&(package, one), patches) in sources.iter().zip(found) {
+        for (&(package, one, has_fix), patches) in sources.iter().zip(found) {
             let package = package.name.clone();
-            if let Some(patches) = patches {
+            if let Some(patches) = patches.filter(|patches| !has_fix || !patches.cves.is_empty()) {
                 let moves = vec![(one.clone(), Release::listed(&patches.upload))];
-                self.proposals.push(Proposal { package, is_fix: true, moves, patches: Some(patches) });
-            } else if let Some(upload) = debian::unused_patches(index, one) {
+                self.proposals
+                    .push(Proposal { patches: Some(patches), ..Proposal::new(&package, true, moves) });
+            } else if let Some(upload) = debian::unused_patches(index, one).filter(|_| !has_fix) {
                 let remark = format!(
                     "Debian fixes {} in {upload}; the definition does not use its patches",
                     one.version
@@ -242,6 +275,16 @@ impl Survey {
                 self.remarks.push((package, remark));
             }
         }
+        let search = Search { packager, current, index, proposals: &self.proposals };
+        let mut users: BTreeMap<_, (&Upstream, Vec<&Package>)> = BTreeMap::new();
+        for (package, one, _) in sources {
+            users.entry((one.archive().checksum, &one.revision)).or_insert((one, Vec::new())).1.push(package);
+        }
+        let users = Vec::from_iter(users.into_values());
+        let mut found =
+            parallel::map(&users, LOOKUPS, |(one, packages)| search.remarks(one, packages)).concat();
+        found.sort_by(|a, b| a.0.cmp(&b.0));
+        self.remarks.extend(found);
     }
 
     /// The last line. `outcome` says what became of the proposals.
@@ -320,11 +363,6 @@ pub fn named(
         }
         None => Release::plain(version),
     };
-    let proposal = Proposal {
-        package: package.name.clone(),
-        is_fix: false,
-        moves: vec![(one.clone(), release)],
-        patches: None,
-    };
+    let proposal = Proposal::new(&package.name, false, vec![(one.clone(), release)]);
     Ok(Survey { proposals: vec![proposal], total: 1, ..Survey::default() })
 }

@@ -2,7 +2,7 @@
 
 use super::plan::Plan;
 use super::upstream::Upstream;
-use super::{Proposal, Release};
+use super::{Proposal, Release, patches};
 use crate::Packager;
 use crate::fixes::Fixes;
 use cairn_core::digest::Digest;
@@ -57,7 +57,7 @@ impl Cves {
         definition: &str,
     ) -> Result<()> {
         let Some(upload) = &release.debian else { return Ok(()) };
-        let Some(file) = upload.files.iter().find(|file| file.name.contains(".debian.tar.")) else {
+        let Some(file) = patches::packaging(upload) else {
             return Ok(());
         };
         let path = upload.path(file);
@@ -73,14 +73,19 @@ impl Cves {
     }
 }
 
-/// The CVEs in NEWS, CHANGES and similar files at the top of an archive.
+/// Whether a path is that of NEWS, CHANGES or a similar file, at the top of an archive or of its documentation.
+pub(super) fn is_notes(path: &str) -> bool {
+    let name = path.split_once('/').map_or(path, |(_, name)| name).to_lowercase();
+    let name = name.trim_start_matches("docs/").trim_start_matches("doc/");
+    !path.starts_with("debian/")
+        && ["news", "change", "release", "history"].iter().any(|start| name.starts_with(start))
+}
+
+/// The CVEs in an archive's release notes.
 fn in_notes(packager: &Packager<'_>, url: &str, checksum: &Digest) -> Result<BTreeSet<String>> {
     let mut found = BTreeSet::new();
     archive::walk(packager.download(url, &[], checksum)?, Limits::default(), &mut |path, content| {
-        let name = path.split_once('/').map_or(path, |(_, name)| name).to_lowercase();
-        if !path.starts_with("debian/")
-            && ["news", "change", "release", "history"].iter().any(|start| name.starts_with(start))
-        {
+        if is_notes(path) {
             let mut text = Vec::new();
             content.take(MAX_NOTES).read_to_end(&mut text)?;
             found.extend(cve_numbers(&String::from_utf8_lossy(&text)));

@@ -3,9 +3,10 @@
 use super::support::Support;
 use super::upstream::{Origin, Upstream};
 use super::{Newer, Release};
-use crate::version::{branch, has_fixes, is_prerelease};
+use crate::version::{branch, has_fixes, has_preview_number, is_prerelease, last_number};
 use cairn_core::branches::is_on_branch;
-use cairn_fetch::index::{IndexEntry, SourceIndex, compare, family, stable_release};
+use cairn_fetch::index::{File, IndexEntry, SourceIndex, compare, family, stable_release};
+use std::collections::BTreeSet;
 
 /// The error says why it could not be checked.
 pub(super) fn newer(
@@ -13,15 +14,19 @@ pub(super) fn newer(
     upstream: &Upstream,
     support: Support<'_>,
 ) -> Result<Newer, &'static str> {
-    let mut known = uploads(index, upstream);
-    known.retain(|package| !is_prerelease(package.release(), &upstream.version));
-    let newest = known.first().ok_or("not in Debian's indexes")?;
-    if known.iter().all(|package| compare(package.release(), &upstream.version).is_lt()) {
+    let mut all = uploads(index, upstream);
+    all.retain(|package| !is_prerelease(package.release(), &upstream.version));
+    if all.is_empty() {
+        return Err("not in Debian's indexes");
+    }
+    if all.iter().all(|package| compare(package.release(), &upstream.version).is_lt()) {
         return Err("newer than Debian's indexes");
     }
+    let (previews, mut known): (Vec<_>, Vec<_>) =
+        all.iter().copied().partition(|package| is_preview(package, upstream, &all));
     let is_newer = |package: &&&IndexEntry| compare(package.release(), &upstream.version).is_gt();
     let objection_to = |package: &IndexEntry| support.objection(&upstream.version, package.release());
-    let objection = Some(newest).filter(is_newer).and_then(|newest| objection_to(newest));
+    let objection = known.first().filter(is_newer).and_then(|newest| objection_to(newest));
     known.retain(|package| objection_to(package).is_none());
     // postgresql-15 says what its branch is.
     let named =
@@ -32,16 +37,59 @@ pub(super) fn newer(
     let mut others = known.iter().filter(is_newer).filter(|package| !on_branch.contains(package));
     let successor = others.find(|package| replaces_branch(package, upstream, &on_branch));
     let fix = successor.or(on_branch.iter().find(is_newer)).map(|package| best_upload(&known, package));
-    let fix = fix.or_else(|| newer_revision(&known, upstream));
+    let older = on_branch.iter().filter(is_newer).map(|package| best_upload(&known, package));
+    let others = on_branch.iter().filter(is_newer).copied();
+    let mut fixes = Vec::from_iter(fix.into_iter().chain(older).chain(others));
+    // The sort is stable, so the best upload of each release stays first.
+    fixes.sort_by(|a, b| compare(b.release(), a.release()));
+    fixes.extend(newer_revision(&known, upstream));
+    let mut seen = BTreeSet::new();
+    fixes.retain(|package| seen.insert(downloads(package, upstream)));
+    let fix = fixes.first().copied();
     let latest = known
         .first()
         .filter(is_newer)
         .filter(|newest| fix.is_none_or(|fix| compare(newest.release(), fix.release()).is_gt()));
     Ok(Newer {
         fix: fix.map(Release::listed),
+        fallbacks: fixes.into_iter().skip(1).map(Release::listed).collect(),
+        preview: previews.first().map(|package| package.release().to_owned()),
         latest: latest.map(|package| Release::listed(best_upload(&known, package))),
         objection,
     })
+}
+
+/// Newer patches for a release that the definition does not build. They are never exchanged for another release's.
+pub(super) fn newer_patches(index: &SourceIndex, upstream: &Upstream) -> Newer {
+    Newer {
+        fix: newer_revision(&uploads(index, upstream), upstream).map(Release::listed),
+        ..Newer::default()
+    }
+}
+
+/// Equal for uploads from which a definition would download the same files.
+fn downloads(upload: &IndexEntry, upstream: &Upstream) -> Vec<String> {
+    let is_used = |file: &&File| upstream.revision.is_some() || file.name.contains(".orig");
+    let paths = upload.files.iter().filter(is_used).map(|file| upload.path(file));
+    paths.chain([upload.release().to_owned()]).collect()
+}
+
+/// Many projects call the previews of 1.12 "1.11.90", but Linux counts its fixes that far. A project is taken to count
+/// if a release has come near that number, or if a stable Debian has the release.
+fn is_preview(package: &IndexEntry, upstream: &Upstream, known: &[&IndexEntry]) -> bool {
+    let release = package.release();
+    let is_stable = |one: &IndexEntry| stable_release(&one.version).is_some() || one.is_in_security_archive();
+    let counts = |other: &str| {
+        branch(other) == branch(release) && last_number(other).is_some_and(|last| (50..90).contains(&last))
+    };
+    upstream.origin == Origin::Debian
+        && has_preview_number(release)
+        && compare(release, &upstream.version).is_gt()
+        && !(has_preview_number(&upstream.version) && branch(&upstream.version) == branch(release))
+        && !counts(&upstream.version)
+        && !known
+            .iter()
+            .any(|other| counts(other.release()) || other.release() == release && is_stable(other))
 }
 
 /// All uploads of a project, the newest first, also under the names of its other branches.
@@ -133,6 +181,11 @@ mod tests {
     }
 
     fn choose_with(support: Support<'_>, current: &str, uploads: &str) -> [String; 2] {
+        let Newer { fix, latest, .. } = look_up(support, current, uploads);
+        [fix, latest].map(|release| release.and_then(|release| release.debian).unwrap_or_default().version)
+    }
+
+    fn look_up(support: Support<'_>, current: &str, uploads: &str) -> Newer {
         let listed = |upload: &str| {
             let (name, version) = upload.split_once('_').expect("NAME_VERSION");
             IndexEntry { name: name.into(), version: version.into(), ..IndexEntry::default() }
@@ -148,8 +201,31 @@ mod tests {
             is_main: true,
             files: Vec::new(),
         };
-        let Newer { fix, latest, .. } = newer(&index, &upstream, support).expect("listed");
-        [fix, latest].map(|release| release.and_then(|release| release.debian).unwrap_or_default().version)
+        newer(&index, &upstream, support).expect("listed")
+    }
+
+    #[test]
+    fn a_release_that_does_not_download_hides_no_other_fix() {
+        let uploads = "x_1.3.0-1 x_1.2.5-1 x_1.2.4-1~bpo13+1 x_1.2.3-1+deb13u2";
+        let newer = look_up(Support::default(), "x_1.2.3-1+deb13u1", uploads);
+        let versions = newer.fix.iter().chain(&newer.fallbacks).flat_map(|release| &release.debian);
+        let versions = Vec::from_iter(versions.map(|upload| upload.version.as_str()));
+        assert_eq!(versions, ["1.2.5-1", "1.2.4-1~bpo13+1", "1.2.3-1+deb13u2"]);
+    }
+
+    #[test]
+    fn a_preview_is_not_offered_but_the_ninetieth_fix_is() {
+        for (current, uploads, expected) in [
+            ("x_1.11.2-1", "x_1.11.90-1 x_1.11.3-1", ["1.11.3-1", ""]),
+            ("x_1.11.2-1", "x_1.12.99.901-1 x_1.12.91-1", ["", ""]),
+            ("x_6.12.88-1", "x_6.12.90-1", ["6.12.90-1", ""]),
+            ("x_6.12.90-1", "x_6.12.91-1", ["6.12.91-1", ""]),
+            ("x_6.12.5-1", "x_6.12.90-1 x_6.12.73-1", ["6.12.90-1", ""]),
+            ("x_6.12.5-1", "x_6.12.90-1~deb13u1", ["6.12.90-1~deb13u1", ""]),
+            ("x_1.89.0-1", "x_1.90.0-1", ["", "1.90.0-1"]),
+        ] {
+            assert_eq!(choose(current, uploads), expected, "{uploads}");
+        }
     }
 
     #[test]

@@ -9,7 +9,7 @@ use crate::version::has_fixes;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_fetch::fetch::debian::spelled;
-use cairn_fetch::index::{IndexEntry, SourceIndex, compare};
+use cairn_fetch::index::{File, IndexEntry, SourceIndex, compare};
 
 #[derive(Clone, Debug)]
 pub(super) struct Patches {
@@ -41,10 +41,9 @@ pub(super) fn find(
 }
 
 fn read(packager: &Packager<'_>, upload: &IndexEntry, definition: &str) -> Option<Patches> {
-    let file = upload.files.iter().find(|file| file.name.contains(".debian.tar."))?;
+    let file = packaging(upload)?;
     let (pool, checksum) = (upload.path(file), file.digest);
-    let archive = packager.download(&spelled(&pool), &[], &checksum).ok();
-    let (cves, patterns) = match archive.and_then(|archive| Fixes::read(archive).ok()?) {
+    let (cves, patterns) = match download(packager, upload) {
         Some(fixes) => {
             let cves = fixes.missing(definition);
             if cves.is_empty() {
@@ -60,8 +59,18 @@ fn read(packager: &Packager<'_>, upload: &IndexEntry, definition: &str) -> Optio
     Some(Patches { upload: upload.clone(), pool, checksum, cves, patterns })
 }
 
+/// The file with Debian's changelog and patches.
+pub(super) fn packaging(upload: &IndexEntry) -> Option<&File> {
+    upload.files.iter().find(|file| file.name.contains(".debian.tar."))
+}
+
+pub(super) fn download(packager: &Packager<'_>, upload: &IndexEntry) -> Option<Fixes> {
+    let file = packaging(upload)?;
+    Fixes::read(packager.download(&spelled(&upload.path(file)), &[], &file.digest).ok()?).ok()?
+}
+
 /// Whether Debian has changed a release since it first uploaded it.
-fn is_revised(version: &str) -> bool {
+pub(super) fn is_revised(version: &str) -> bool {
     has_fixes(version) || version.rsplit_once('-').is_some_and(|(_, revision)| compare(revision, "1").is_gt())
 }
 

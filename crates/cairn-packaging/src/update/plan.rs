@@ -35,6 +35,12 @@ pub struct Plan {
     pub(crate) replacements: Vec<Replacement>,
 }
 
+impl Plan {
+    pub(super) fn remark(text: String) -> Plan {
+        Plan { remarks: vec![text], ..Plan::default() }
+    }
+}
+
 /// The change to one definition.
 pub struct Edit {
     pub package: Name,

@@ -1,5 +1,7 @@
 //! Newer releases of crates, and of npm and Python packages.
 
+mod npm;
+
 use super::support::Support;
 use super::upstream::Upstream;
 use super::{Newer, Release};
@@ -32,14 +34,11 @@ pub(super) fn newer(
             releases
         }
         Registry::Npm => {
-            let versions =
-                packager.fetcher.npm_versions(&upstream.name, &packager.scratch()?.path().join("versions"));
-            let versions = versions.map_err(failed)?;
-            versions
-                .iter()
-                .filter(|version| !version.contains('-') || **version == upstream.version)
-                .map(|version| Release::plain(version))
-                .collect()
+            let metadata =
+                packager.fetcher.npm_metadata(&upstream.name, &packager.scratch()?.path().join("metadata"));
+            let versions = npm::recommended(&metadata.map_err(failed)?)
+                .map_err(doing(format!("read the registry's list of {}", upstream.name)))?;
+            return Ok(choose(upstream, versions.iter().map(|one| Release::plain(one)).collect(), support));
         }
         Registry::Pypi => {
             // A source archive follows a source archive, and a wheel one for the same platform.
@@ -112,5 +111,6 @@ fn choose(
         objection,
         fix: releases.iter().find(is_fix).cloned(),
         latest: releases.first().filter(|release| !is_fix(release)).cloned(),
+        ..Newer::default()
     }
 }

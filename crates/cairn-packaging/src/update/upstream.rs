@@ -46,6 +46,22 @@ impl Upstream {
     pub fn key(&self) -> (Origin, &str, &str) {
         (self.origin, &self.name, &self.version)
     }
+
+    /// Its main archive.
+    pub fn archive(&self) -> &Download {
+        self.files.iter().find(|file| file.role() == Some(".orig")).unwrap_or(&self.files[0])
+    }
+
+    /// Whether the definition takes Debian's patches for this release, but not the release.
+    pub fn is_only_patches(&self) -> bool {
+        self.files.iter().all(|file| file.role() == Some(".debian"))
+    }
+}
+
+impl Download {
+    fn role(&self) -> Option<&str> {
+        Some(split_name(self.pool.as_ref()?)?.2)
+    }
 }
 
 /// In the order of the definition.
