@@ -1,6 +1,7 @@
 """Finds the generated and copied build files of an archive, and sets them apart. Runs nothing from it."""
 
 import json
+import os
 import re
 import shutil
 from pathlib import Path
@@ -14,6 +15,10 @@ SCRIPTS = {
     # Projects that wrap config.guess and config.sub keep the originals under these names.
     "autoconf-config.guess", "autoconf-config.sub", "configfsf.guess", "configfsf.sub",
 }
+GNULIB_MAKEFILES = {"GNUmakefile", "maint.mk"}
+# What a build runs although nothing names it: make prefers the first two to Makefile, configure prefers the third in a
+# subdirectory, and automake's makefiles include the last two kinds if they exist.
+ENTRY_POINTS = re.compile(r"GNUmakefile|makefile|configure\.gnu|.*\.Pl?o")
 C_SUFFIXES = {".c", ".cc", ".cpp", ".cxx", ".h", ".hh", ".hpp", ".c_shipped", ".h_shipped"}
 # The toolchain's test cases are most of its files, and no build runs them.
 TEST_CASES = [
@@ -56,7 +61,7 @@ def identify(path: Path) -> tuple[str, str] | None:
     """The generator and its version. A file beside its input counts even if its header has been removed."""
     suffix = path.suffix
     is_configure = path.name in ("configure", "configure.sh")
-    if not (suffix in C_SUFFIXES or suffix in (".in", ".hin") or is_configure) or not path.is_file():
+    if not (suffix in C_SUFFIXES or suffix in (".in", ".hin") or is_configure):
         return None
     with path.open("rb") as file:
         head = file.read(16384).decode("latin-1")
@@ -68,12 +73,14 @@ def identify(path: Path) -> tuple[str, str] | None:
         version = stated(r"(?m)^# \S+ generated (?:automatically )?by automake ([\w.-]+)", head)
         if version or path.stem.endswith("akefile") and path.with_suffix(".am").exists():
             return "automake", version or ""
-        if re.match(r"/\*.* by autoheader", head):
+        if re.search(r"(?m)^/\*.* by autoheader", head):
             return "autoheader", ""
         return ("autogen", "") if path.with_suffix(".tpl").exists() else None
     for generator, (word, pattern) in C_HEADERS.items():
         if word in head and (version := stated(pattern, head)) is not None:
             return generator, version
+    if re.search(r"\basso_values\[\] =", head):
+        return "gperf", ""
     inputs = {".y": "bison", ".l": "flex"} if suffix == ".c" else {}
     return next(((name, "") for ending, name in inputs.items() if path.with_suffix(ending).exists()), None)
 
@@ -87,15 +94,47 @@ def hints(text: str) -> str:
     return "\n".join(dict.fromkeys(lines))
 
 
+def may_be_copy(path: Path) -> bool:
+    return path.name in SCRIPTS | GNULIB_MAKEFILES or path.suffix == ".m4"
+
+
+def header_templates(configure_input: Path) -> list[str]:
+    """The files from which a configure script makes its headers."""
+    calls = re.findall(r"(?m)^\s*A[CM]_CONFIG_HEADERS?\(([^,)]*)", read(configure_input))
+    headers = [word.split(":") for call in calls for word in re.findall(r"[^][\s]+", call)]
+    return [name for header, *templates in headers for name in templates or [f"{header}.in"]]
+
+
+def included(makefile: Path) -> list[str]:
+    """The plain names in its include lines. Makefile itself is source, or the output of configure."""
+    words = " ".join(re.findall(r"(?m)^ *[-s]?include[ \t]+(.*)", read(makefile))).split()
+    return [re.sub(r"^\$[({]\w+[)}]/", "", word) for word in words if Path(word).name != "Makefile"]
+
+
+def reached(paths: set[Path]) -> set[Path]:
+    """The files that a build reads whatever they begin with: entry points, what they include, and header templates."""
+    def beside(path: Path, names: list[str]) -> set[Path]:
+        return paths & {Path(os.path.normpath(path.parent / name)) for name in names}
+
+    found: set[Path] = set()
+    waiting = {path for path in paths if ENTRY_POINTS.fullmatch(path.name)}
+    while waiting:
+        found.add(path := waiting.pop())
+        waiting |= beside(path, included(path)) - found
+    inputs = [path for path in paths if path.name in ("configure.ac", "configure.in")]
+    return found.union(*(beside(path, header_templates(path)) for path in inputs))
+
+
 def survey(tree: Path) -> tuple[list[Generated], list[Path]]:
-    """The generated files, and those that may be copies."""
-    generated, copies = [], []
-    for path in files(tree):
-        if path.name in SCRIPTS or path.suffix == ".m4":
-            copies += [path] if path.is_file() else []
-        elif found := identify(path):
+    """The generated files, and the other build files that are examined."""
+    paths = [path for path in files(tree) if path.is_file()]
+    generated, others, always = [], [], reached(set(paths))
+    for path in paths:
+        if not may_be_copy(path) and (found := identify(path)):
             generated.append(Generated(str(path.relative_to(tree)), *found, hints(read(path))))
-    return generated, copies
+        elif may_be_copy(path) or path in always:
+            others.append(path)
+    return generated, others
 
 
 def load(directory: Path) -> list[Generated]:
@@ -109,8 +148,8 @@ def main() -> None:
         if inner.suffix in (".bz2", ".gz", ".xz"):
             extract(inner, tree, TEST_CASES)
             inner.unlink()
-    generated, copies = survey(tree)
-    for path in copies + [tree / file.path for file in generated]:
+    generated, others = survey(tree)
+    for path in others + [tree / file.path for file in generated]:
         write(HOME / "shipped/files" / path.relative_to(tree), read(path))
     for file in generated:
         write(tree / file.path, "")

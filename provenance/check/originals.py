@@ -14,6 +14,8 @@ from extraction import HOME, Download, downloads, extract, files, read
 from m4_text import DEFINITION, body, heading, statements
 
 INDEX = HOME / "originals"
+# How gnulib's makefiles begin.
+MAKEFILES = {"GNUmakefile": "# Having a separate GNUmakefile", "maint.mk": "# -*-Makefile-*-"}
 # Each text, with the release that has it.
 Versions = dict[str, str]
 
@@ -45,6 +47,9 @@ def find(name: str, text: str) -> tuple[str, str] | None:
     original = closest(text, versions)
     macros = set(DEFINITION.findall(original))
     shares_only_the_name = name.endswith(".m4") and not any(macro in text for macro in macros)
+    if name in MAKEFILES:
+        lines = set(text.split("\n"))
+        shares_only_the_name = len(lines & set(original.split("\n"))) * 2 < len(lines)
     return None if not versions or shares_only_the_name else (original, versions[original])
 
 
@@ -55,7 +60,9 @@ def history(bundle: bytes) -> Iterator[tuple[str, str]]:
 
     for data in git_bundle.blobs(bundle, is_wanted):
         text = data.decode("latin-1")
-        if text.startswith(("#!", "# Makefile")):
+        if makefile := next((name for name, start in MAKEFILES.items() if text.startswith(start)), None):
+            yield makefile, text
+        elif text.startswith(("#!", "# Makefile")):
             yield next((name for name in ("config.guess", "config.sub") if name in text[:2500]), ""), text
         else:
             name = re.match(r"(?:#|dnl) ([\w+.-]+\.m4)", text)
@@ -76,7 +83,7 @@ def contents(download: Download) -> Iterator[tuple[str, str, bool]]:
         elif path.suffix == ".m4":
             if path.parent.name.startswith(("m4", "aclocal")) and not path.name.startswith("gnulib-ca"):
                 yield path.name, read(path), True
-        elif path.suffix in ("", ".sh", ".guess", ".sub", ".rpath") or path.name == "Makefile.in.in":
+        elif path.suffix in ("", ".sh", ".guess", ".sub", ".rpath") or path.name in ("Makefile.in.in", "maint.mk"):
             text = read(path)
             if text.startswith("#") and path.name != "configure":
                 yield path.name, text, False

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import originals
 from extraction import HOME, extract, read, write
-from inventory import survey
+from inventory import may_be_copy, survey
 from m4_text import DEFINITION, body
 from regenerate import Regeneration
 from report import spell
@@ -21,7 +21,8 @@ def same_time(member: tarfile.TarInfo) -> tarfile.TarInfo:
 
 def main() -> None:
     tree = extract(Path("/archive"), HOME / "unpacked")
-    generated, copies = survey(tree)
+    generated, others = survey(tree)
+    copies = list(filter(may_be_copy, others))
     replaced = {file.path for file in generated}
     # A file that cannot be regenerated stays empty, which shows whether the image needs it.
     for file in generated:

@@ -5,13 +5,13 @@ import os
 import re
 import subprocess
 import sys
-from collections import Counter, defaultdict
+from collections import defaultdict
 from pathlib import Path
 from urllib.parse import quote
 
 import originals
 from extraction import HOME, files, read, write
-from inventory import Generated, load
+from inventory import Generated, load, may_be_copy
 from m4_text import body, heading, statements
 
 SHIPPED = HOME / "shipped/files"
@@ -58,14 +58,14 @@ def diff(expected: str, shipped: str) -> str:
 
 class Report:
     def __init__(self) -> None:
-        self.equal: Counter[tuple[str, str]] = Counter()
+        self.equal: dict[tuple[str, str], list[str]] = defaultdict(list)
         self.listed: dict[tuple[str, str], list[str]] = defaultdict(list)
         # Files with the same name and generator usually differ in the same way, so they are read together.
         self.diffs: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
 
     def compare(self, state: str, path: str, expected: str, shipped: str, tool: str) -> None:
         if expected == shipped:
-            self.equal[state, tool] += 1
+            self.equal[state, tool].append(path)
         else:
             self.diffs[Path(path).name, tool][spell(path)] = diff(expected, shipped)
 
@@ -88,7 +88,7 @@ class Report:
         code = body(text, name.endswith(".m4"))
         if name == "aclocal.m4" and re.search(r"generated automatically by aclocal|AC_DEFUN\(\[AM_INIT_AUTOMAKE", text):
             self.collection(path, text)
-        elif found := originals.find(name, code):
+        elif may_be_copy(Path(path)) and (found := originals.find(name, code)):
             self.compare("copied", path, found[0], code, found[1])
         else:
             self.listed["own", "no known original"].append(path)
@@ -103,7 +103,9 @@ class Report:
         self.compare("copied", path, "".join(expected), "".join(shipped), "the macros in generators.tsv")
 
     def text(self) -> str:
-        rows = [[state, str(count), tool] for (state, tool), count in sorted(self.equal.items())]
+        rows = [[state, str(len(paths)), tool] for (state, tool), paths in sorted(self.equal.items())]
+        if equal := sorted(path for paths in self.equal.values() for path in paths):
+            rows.append(["equal", " ".join(map(spell, equal))])
         rows += [[state, " ".join(map(spell, paths)), why] for (state, why), paths in sorted(self.listed.items())]
         sections = []
         for (_, tool), diffs in sorted(self.diffs.items()):

@@ -4,6 +4,7 @@ use super::Review;
 use super::archive::{Archive, Item, Key, escaped};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
+use cairn_core::store::Store;
 use cairn_core::text::count;
 use cairn_fetch::program;
 use cairn_packed::archive::is_archive;
@@ -74,7 +75,11 @@ fn diff(out: &Review<'_>, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<
         }
         return Ok(text);
     };
-    on_disk(out, [old, new], |files| {
+    unified(out.store, path, old, new)
+}
+
+pub fn unified(store: &Store, path: &str, old: &[u8], new: &[u8]) -> Result<Vec<u8>> {
+    on_disk(store, [old, new], |files| {
         let mut diff = Command::new("diff");
         // Without -a, one zero byte would reduce the whole change to "Binary files differ".
         diff.args(["-au", "--label", &format!("a/{path}"), "--label", &format!("b/{path}")]);
@@ -83,11 +88,11 @@ fn diff(out: &Review<'_>, path: &str, old: Option<&[u8]>, new: &[u8]) -> Result<
 }
 
 fn on_disk<T>(
-    out: &Review<'_>,
+    store: &Store,
     [old, new]: [&[u8]; 2],
     work: impl FnOnce([&Path; 2]) -> Result<T>,
 ) -> Result<T> {
-    let directory = out.store.tmp_dir().map_err(doing("make a directory"))?;
+    let directory = store.tmp_dir().map_err(doing("make a directory"))?;
     let [a, b] = ["a", "b"].map(|side| directory.path().join(side));
     fs::write(&a, old).and_then(|()| fs::write(&b, new)).map_err(doing("write to the store"))?;
     work([&a, &b])
@@ -95,7 +100,7 @@ fn on_disk<T>(
 
 /// Returns false if the archive is damaged, as test data often is, or too large.
 fn inner_archive(out: &Review<'_>, path: &str, old: Option<&[u8]>, new: &[u8], depth: usize) -> Result<bool> {
-    on_disk(out, [old.unwrap_or_default(), new], |[old_file, new_file]| {
+    on_disk(out.store, [old.unwrap_or_default(), new], |[old_file, new_file]| {
         let Ok(archive) = Archive::read(new_file) else { return Ok(false) };
         if archive.items.values().map(|item| item.bytes).sum::<u64>() > MAX_BYTES {
             return Ok(false);

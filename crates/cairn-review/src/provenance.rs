@@ -1,5 +1,6 @@
 //! The records in the tree's `provenance/`, as far as a review relies on them. `cairn-packaging` writes them.
 
+pub mod changes;
 pub mod origins;
 pub mod signature;
 

@@ -1,7 +1,8 @@
 //! The records of a package's sources, for its reviewer.
 
 use super::Review;
-use crate::provenance::origins::{self, Kind, Origin, Origins};
+use crate::provenance::changes::{self, Release};
+use crate::provenance::origins::{self, Kind, Origin, Origins, stem};
 use crate::provenance::signature::{Keyring, key_path};
 use crate::provenance::{diff_path, read};
 use cairn_build::seeds::generated::{self, Records};
@@ -37,7 +38,7 @@ pub fn show(out: &Review<'_>, package: &Package, old: &[Digest]) -> Result<()> {
         let mut earlier = history.iter().filter(|(hash, _)| hash == checksum || before.contains(hash));
         alarms.extend(earlier.find_map(|(_, old)| origin.alarm(old)));
         if generated::applies(&package.name, &source.url) {
-            generated_files(out, &records, package, checksum)?;
+            generated_files(out, &records, package, checksum, &before)?;
         }
     }
     // These come last, where no long diff can push them off the screen.
@@ -76,29 +77,55 @@ fn verify(out: &Review<'_>, checksum: &Digest, source: &Source, origin: &Origin)
     Ok(())
 }
 
-fn generated_files(out: &Review<'_>, records: &Records, package: &Package, checksum: &Digest) -> Result<()> {
-    let line = |text: String| out.line(&format!("  {text}"));
-    let Some(record) = records.get(checksum)? else {
-        line(format!("generated files NOT CHECKED: cairn update --records {}", package.name));
+/// `before` are the sources that this one replaces.
+fn generated_files(
+    out: &Review<'_>,
+    records: &Records,
+    package: &Package,
+    source: &Digest,
+    before: &[Digest],
+) -> Result<()> {
+    let line = |text: &str| out.line(&format!("  {text}"));
+    let Some(record) = records.get(source)? else {
+        line(&format!("generated files NOT CHECKED: cairn update --records {}", package.name));
         return Ok(());
     };
-    line(record.summary());
-    if !record.own.is_empty() {
-        line(format!("no known original, so read as source: {}", record.own.join(" ")));
+    let new = Release { source: *source, record };
+    let old =
+        before.iter().map(|old| Release::earlier(records, old)).max_by_key(|old| old.record.examined.len());
+    line(&new.record.summary());
+    changes::to_read(out.store, old.as_ref(), &new)?.iter().for_each(|text| line(text));
+    if !new.record.own.is_empty() {
+        line(&format!("no known original, so read as source: {}", new.record.own.join(" ")));
     }
-    for group in &record.accepted {
-        line(format!("accepted {}: {}", group.paths.join(" "), group.reason));
+    // Whoever changes a package can also accept a difference, so the reviewer sees who did and why.
+    for group in &new.record.accepted {
+        line(&format!("accepted {}: {}", group.paths.join(" "), group.reason));
     }
-    record.left_to_read().for_each(line);
-    if out.searches_large_sources && record.accepted.len() + record.unread.len() > 0 {
-        match fs::read_to_string(diff_path(out.store, checksum)) {
-            Ok(diffs) => out.text(&diffs),
-            Err(_) => {
-                line(format!("to see the differences: cairn update --records --again {}", package.name))
-            }
-        }
+    let mut unread = Vec::from_iter(new.record.unread.iter().filter(|group| group.difference.is_some()));
+    if !out.searches_large_sources || unread.is_empty() {
+        return Ok(());
     }
+    let path = diff_path(out.store, source);
+    let Ok(diffs) = fs::read(&path) else {
+        line(&format!("to see the differences: cairn update --records --again {}", package.name));
+        return Ok(());
+    };
+    // A long difference would bury the few lines in which it has changed, which were shown above.
+    if old.is_some() && unread.extract_if(.., |group| group.is_too_long).count() > 0 {
+        line(&format!("the differences that are too long to accept are in {}", path.display()));
+    }
+    unread.sort_by_key(|group| group.is_too_long);
+    unread.iter().flat_map(|group| &group.difference).for_each(|hash| out.text(section(&diffs, hash)));
     Ok(())
+}
+
+/// One difference in the output of the check. Each begins with `difference HASH:`, as no line of a diff can.
+fn section(diffs: &[u8], hash: &str) -> Vec<u8> {
+    let lines = Vec::from_iter(diffs.split_inclusive(|byte| *byte == b'\n'));
+    let mut sections = lines.chunk_by(|_, next| !next.starts_with(b"difference "));
+    let heading = format!("difference {hash}:");
+    sections.find(|lines| lines[0].starts_with(heading.as_bytes())).unwrap_or_default().concat()
 }
 
 /// The sources that a new one replaces: those with a similar name, or else all that went without a successor.
@@ -109,7 +136,6 @@ fn predecessors(
     history: &[(Digest, Origin)],
 ) -> Vec<Digest> {
     let new = &package.needs.sources;
-    let stem = |file: &str| file.replace(|c: char| !c.is_alphabetic(), "");
     let gone = |fits: &dyn Fn(String) -> bool| {
         let gone = history.iter().filter(|(hash, _)| old.contains(hash) && !new.contains_key(hash));
         Vec::from_iter(gone.filter(|(_, origin)| fits(stem(&origin.file))).map(|(hash, _)| *hash))

@@ -4,9 +4,10 @@
 //! provenance/generated/SHA256.tsv
 //!     files                COUNT  ARCHIVE
 //!     regenerated, copied  COUNT  GENERATOR            equal to the shipped files
+//!     equal                PATHS                       those files; records of cairn 0.2 lack this line
 //!     own                  PATHS  REASON               not copies, so ordinary source
 //!     unchecked            PATHS  REASON
-//!     differs              PATHS  SIZE  DIFFERENCE     DIFFERENCE is the SHA-256 of the diff
+//!     differs              PATHS  SIZE  DIFFERENCE     SIZE begins with the number of lines; DIFFERENCE is the diff's SHA-256
 //!     rebuilt              PATHS  IMAGES               replacing these files did not change the images
 //!
 //! provenance/accepted.tsv
@@ -24,6 +25,8 @@ use std::path::{Path, PathBuf};
 /// A tree without this directory keeps no records, and is not asked for any.
 pub const DIRECTORY: &str = "provenance";
 const ACCEPTED: &str = "provenance/accepted.tsv";
+/// Nobody finds one bad line in a longer difference, so no claim to have read it counts.
+const MAX_ACCEPTED_LINES: usize = 200;
 
 pub fn path(source: &Digest) -> String {
     format!("{DIRECTORY}/generated/{}.tsv", source.hex())
@@ -66,6 +69,17 @@ pub fn rows<'a, T>(
 pub struct Group {
     pub paths: Vec<String>,
     pub reason: String,
+    /// The hash of their diff. `None` if they could not be compared.
+    pub difference: Option<String>,
+    pub is_too_long: bool,
+}
+
+impl Group {
+    /// Its line in a list of what is left to read.
+    pub fn line(&self) -> String {
+        let advice = if self.is_too_long { "; too long to accept, so try --rebuild" } else { "" };
+        format!("TO READ {}: {}{advice}", self.paths.join(" "), self.reason)
+    }
 }
 
 #[derive(Debug, Default, PartialEq)]
@@ -76,6 +90,10 @@ pub struct Record {
     pub own: Vec<String>,
     pub accepted: Vec<Group>,
     pub unread: Vec<Group>,
+    /// Every file that the record names.
+    pub examined: BTreeSet<String>,
+    /// Whether that includes the equal files.
+    pub names_all: bool,
 }
 
 impl Record {
@@ -95,7 +113,7 @@ impl Record {
 
     /// A line for each group that is left to read.
     pub fn left_to_read(&self) -> impl Iterator<Item = String> {
-        self.unread.iter().map(|group| format!("TO READ {}: {}", group.paths.join(" "), group.reason))
+        self.unread.iter().map(Group::line)
     }
 }
 
@@ -142,38 +160,65 @@ impl Records {
         Ok(found)
     }
 
+    /// As much as the record of an earlier release says. One that is missing or damaged must not stop the next one's check.
+    pub fn earlier(&self, source: &Digest) -> Record {
+        let text = self.text(source).ok().flatten().unwrap_or_default();
+        let (record, is_complete) = self.tally(source, &text).unwrap_or_default();
+        Record { names_all: record.names_all && is_complete, ..record }
+    }
+
     pub fn parse(&self, source: &Digest, text: &str) -> Result<Record> {
-        let (mut record, mut total, mut rebuilt) = (Record::default(), None, BTreeSet::new());
-        let list = |paths: &str| Vec::from_iter(paths.split(' ').map(str::to_owned));
-        let group = |paths, reason| Group { paths: list(paths), reason };
-        rows(&path(source), text, |fields| {
-            match *fields {
-                ["files", number, _] => total = number.parse::<usize>().ok(),
-                ["regenerated" | "copied", number, _] => record.equal += number.parse::<u32>().ok()? as usize,
-                ["own", paths, _] => record.own.extend(list(paths)),
-                ["rebuilt", paths, _] => rebuilt.extend(list(paths)),
-                ["unchecked", paths, why] => record.unread.push(group(paths, why.to_owned())),
-                ["differs", paths, size, hash] => match self.accepted.get(hash) {
-                    Some(why) => record.accepted.push(group(paths, format!("{size}: {why}"))),
-                    None => record.unread.push(group(paths, size.to_owned())),
-                },
-                _ => return None,
-            }
-            Some(())
-        })?;
-        let mut listed = record.equal + record.own.len();
-        for groups in [&mut record.accepted, &mut record.unread] {
-            groups.retain_mut(|group| {
-                listed += group.paths.len();
-                record.rebuilt += group.paths.extract_if(.., |path| rebuilt.contains(path)).count();
-                !group.paths.is_empty()
-            });
-        }
-        if total != Some(listed) {
+        let (record, is_complete) = self.tally(source, text)?;
+        if !is_complete {
             let failure = Failure::failed(format!("{} does not account for every file", path(source)));
             return Err(failure.hint("delete it").suggest("update --records"));
         }
         Ok(record)
+    }
+
+    /// The record, and whether its lines add up to its number of files.
+    fn tally(&self, source: &Digest, text: &str) -> Result<(Record, bool)> {
+        let (mut record, mut total, mut rebuilt) = (Record::default(), None, BTreeSet::new());
+        let list = |paths: &str| Vec::from_iter(paths.split(' ').map(str::to_owned));
+        let group =
+            |paths, reason| Group { paths: list(paths), reason, difference: None, is_too_long: false };
+        rows(&path(source), text, |fields| {
+            match *fields {
+                ["files", number, _] => total = number.parse::<usize>().ok(),
+                ["regenerated" | "copied", number, _] => record.equal += number.parse::<u32>().ok()? as usize,
+                ["equal", paths] => record.examined.extend(list(paths)),
+                ["own", paths, _] => record.own.extend(list(paths)),
+                ["rebuilt", paths, _] => rebuilt.extend(list(paths)),
+                ["unchecked", paths, why] => record.unread.push(group(paths, why.to_owned())),
+                ["differs", paths, size, hash] => {
+                    let lines = size.split(' ').next()?.parse().unwrap_or(usize::MAX);
+                    let is_too_long = lines > MAX_ACCEPTED_LINES;
+                    let (groups, reason) = match self.accepted.get(hash).filter(|_| !is_too_long) {
+                        Some(why) => (&mut record.accepted, format!("{size}: {why}")),
+                        None => (&mut record.unread, size.to_owned()),
+                    };
+                    groups.push(Group {
+                        difference: Some(hash.to_owned()),
+                        is_too_long,
+                        ..group(paths, reason)
+                    });
+                }
+                _ => return None,
+            }
+            Some(())
+        })?;
+        record.names_all = record.examined.len() == record.equal;
+        record.examined.extend(record.own.iter().cloned());
+        let mut listed = record.equal + record.own.len();
+        for groups in [&mut record.accepted, &mut record.unread] {
+            groups.retain_mut(|group| {
+                listed += group.paths.len();
+                record.examined.extend(group.paths.iter().cloned());
+                record.rebuilt += group.paths.extract_if(.., |path| rebuilt.contains(path)).count();
+                !group.paths.is_empty()
+            });
+        }
+        Ok((record, total == Some(listed)))
     }
 }
 
@@ -189,10 +234,21 @@ mod tests {
 
     #[test]
     fn only_the_accepted_difference_and_the_replaced_file_are_settled() {
-        let text = "files\t5\tx\ncopied\t1\tx\ndiffers\ta\tx\taa\ndiffers\tb c\tx\tbb\nunchecked\td\tx\nrebuilt\tb\tx";
+        let text = "files\t5\tx\ncopied\t1\tx\ndiffers\ta\t200 lines\taa\ndiffers\tb c\t1 line\tbb\nunchecked\td\tx\nrebuilt\tb\tx";
         let expected = "checked afterwards: 1 file equal, 1 without effect on the image, \
                         1 with accepted differences, 2 left to read";
         assert_eq!(summary(text).as_deref(), Some(expected));
+    }
+
+    #[test]
+    fn a_difference_that_is_too_long_to_read_passes_only_by_a_rebuild() {
+        let text = "files\t1\tx\ndiffers\ta\t201 lines\taa\n";
+        assert_eq!(summary(text).as_deref(), Some("checked afterwards: 0 files equal, 1 left to read"));
+        let rebuilt = summary(&format!("{text}rebuilt\ta\tx\n"));
+        assert_eq!(
+            rebuilt.as_deref(),
+            Some("checked afterwards: 0 files equal, 1 without effect on the image")
+        );
     }
 
     #[test]

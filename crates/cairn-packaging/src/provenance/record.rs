@@ -6,9 +6,12 @@ use super::{Files, Subject, diff_path, lookup};
 use crate::{Packager, mirror_table};
 use cairn_build::Engine;
 use cairn_build::seeds::generated::{self, DIRECTORY, Records};
+use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Package};
+use cairn_fetch::index::compare;
+use cairn_review::provenance::changes::{self, Release};
 use std::collections::BTreeSet;
 
 /// What `cairn update --records` does.
@@ -58,16 +61,22 @@ pub fn complete(
     let known = origins::read(packager.root)?;
     let subjects = subjects(packager, packages.iter().copied(), &known);
     if options.origins {
-        complete_origins(packager, subjects.clone(), known, options.again, result)?;
+        complete_origins(packager, subjects.clone(), known.clone(), options.again, result)?;
     }
     let (checker, mut failed) = (Checker::new(packager, engine), Vec::new());
     for subject in
         subjects.iter().filter(|one| options.generated && generated::applies(&one.package, &one.url))
     {
+        let is_new = records.text(&subject.checksum)?.is_none();
         let checked = complete_archive(packager, &checker, &records, subject, options);
         failed.extend(checked.err().map(|why| format!("{}: {}", subject.url.file_name(), why.line())));
         if let Some(text) = records.text(&subject.checksum)? {
-            describe(packager, &records, subject, &text)?
+            let (mut files, mut old) = (Files::new(), None);
+            if is_new && let Some(source) = predecessor(&records, &known, &subject.url.file_name()) {
+                old = Some(previous(packager, &checker, &records, source, &mut files)?);
+                packager.write(&files)?;
+            }
+            describe(packager, &records, subject, &text, old.as_ref())?
                 .iter()
                 .for_each(|line| result(&subject.package, line));
         }
@@ -111,8 +120,7 @@ fn complete_archive(
     let save = |text: &str| packager.write(&[(generated::path(checksum), text.to_owned())].into());
     let download = || packager.download(&url.to_string(), &[], checksum);
     let old = records.text(checksum)?.unwrap_or_default();
-    let (mut rebuilt, mut compared): (String, String) =
-        old.split_inclusive('\n').partition(|line| line.starts_with("rebuilt\t"));
+    let (mut rebuilt, mut compared) = split(&old);
     if options.again && options.rebuild {
         rebuilt.clear();
     }
@@ -129,17 +137,62 @@ fn complete_archive(
     Ok(())
 }
 
+/// The lines of a record about its rebuild, and the others.
+fn split(record: &str) -> (String, String) {
+    record.split_inclusive('\n').partition(|line| line.starts_with("rebuilt\t"))
+}
+
+/// The newest earlier release that has a record. The table of origins keeps the names of all.
+fn predecessor(records: &Records, known: &Origins, file: &str) -> Option<(Digest, String)> {
+    let earlier = known.iter().filter(|(checksum, origin)| {
+        origins::stem(&origin.file) == origins::stem(file)
+            && compare(&origin.file, file).is_lt()
+            && records.text(checksum).is_ok_and(|text| text.is_some())
+    });
+    let newest = earlier.max_by(|a, b| compare(&a.1.file, &b.1.file));
+    newest.map(|(checksum, origin)| (*checksum, origin.file.clone()))
+}
+
+/// The release that a new one is compared with. If its record does not name every file, it is checked again, and
+/// `files` gets the new record. `location` need only be a file name if the store has the source.
+pub(crate) fn previous(
+    packager: &Packager<'_>,
+    checker: &Checker<'_>,
+    records: &Records,
+    (source, location): (Digest, String),
+    files: &mut Files,
+) -> Result<Release> {
+    let recorded = Release::earlier(records, &source);
+    let is_at_hand = packager.download(&location, &[], &source).is_ok();
+    if !is_at_hand || recorded.record.names_all {
+        return Ok(recorded);
+    }
+    let (rebuilt, _) = split(&records.text(&source)?.unwrap_or_default());
+    let name = location.rsplit('/').next().unwrap_or_default();
+    // What goes wrong with the old release must not cost the new one its record.
+    let Ok(text) = checker.compare(&source, name).map(|compared| compared + &rebuilt) else {
+        return Ok(recorded);
+    };
+    let record = records.parse(&source, &text)?;
+    if !record.names_all {
+        return Ok(recorded);
+    }
+    files.insert(generated::path(&source), text);
+    Ok(Release { source, record })
+}
+
 pub(crate) fn describe(
     packager: &Packager<'_>,
     records: &Records,
     subject: &Subject,
     text: &str,
+    previous: Option<&Release>,
 ) -> Result<Vec<String>> {
-    let record = records.parse(&subject.checksum, text)?;
+    let new = Release { source: subject.checksum, record: records.parse(&subject.checksum, text)? };
     let diffs = diff_path(packager.store, &subject.checksum);
-    if !record.unread.is_empty() && diffs.metadata().is_ok_and(|file| file.len() > 0) {
+    if !new.record.unread.is_empty() && diffs.metadata().is_ok_and(|file| file.len() > 0) {
         packager.report.note(&format!("The differences are in {}", diffs.display()));
     }
-    let summary = format!("{}: {}", subject.url.file_name(), record.summary());
-    Ok(std::iter::once(summary).chain(record.left_to_read()).collect())
+    let summary = format!("{}: {}", subject.url.file_name(), new.record.summary());
+    Ok([vec![summary], changes::to_read(packager.store, previous, &new)?].concat())
 }

@@ -2,7 +2,7 @@
 
 use super::plan::Plan;
 use crate::provenance::check::Checker;
-use crate::provenance::record::{describe, subjects};
+use crate::provenance::record::{describe, previous, subjects};
 use crate::provenance::{Subject, lookup, origins};
 use crate::{Packager, variant};
 use cairn_build::Engine;
@@ -40,7 +40,14 @@ fn try_extend(
             )));
         }
         let text = checker.compare(&subject.checksum, &subject.url.file_name())?;
-        plan.remarks.extend(describe(packager, &records, subject, &text)?);
+        let replaced =
+            plan.replacements.iter().find(|one| one.new.checksum == subject.checksum).and_then(|one| one.old);
+        let sources = &packager.tree.packages[&subject.package].needs.sources;
+        let old = match replaced.and_then(|old| Some((old, sources.get(&old)?.url.to_string()))) {
+            Some(source) => Some(previous(packager, &checker, &records, source, &mut plan.files)?),
+            None => None,
+        };
+        plan.remarks.extend(describe(packager, &records, subject, &text, old.as_ref())?);
         plan.files.insert(generated::path(&subject.checksum), text);
     }
     Ok(())

@@ -98,6 +98,11 @@ impl fmt::Display for Origin {
 
 pub type Origins = BTreeMap<Digest, Origin>;
 
+/// What the file names of a project's releases have in common.
+pub fn stem(file: &str) -> String {
+    file.replace(|c: char| !c.is_alphabetic(), "")
+}
+
 pub fn read(root: &Path) -> Result<Origins> {
     Ok(rows(FILE, &super::read(root, FILE)?, Origin::parse)?.into_iter().collect())
 }
