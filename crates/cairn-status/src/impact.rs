@@ -19,7 +19,7 @@ use std::path::Path;
 
 const SBOMS: &str = "var/lib/db/sbom/";
 
-/// Reading a larger layer or SBOM would take too long.
+/// Reading a larger SBOM would take too long.
 const MAX_BYTES: u64 = 64 << 20;
 
 /// How an image depends on a changed package.
@@ -160,14 +160,13 @@ fn is_below(path: &str, directory: &str) -> bool {
     Path::new(path).starts_with(directory)
 }
 
-/// The names in the SBOMs of an image; `None` if the store cannot tell quickly.
+/// The names in the SBOMs of an image; `None` if the store cannot tell.
 fn components(store: &Store, image: &Digest) -> Option<BTreeSet<String>> {
     let mut names = BTreeSet::new();
     for layer in layout::image(store, image).ok()?.layers {
         let sboms = match store.tree_path(&layer.digest).canonicalize() {
             Ok(unpacked) => sboms_in_directory(&unpacked.join(SBOMS))?,
-            Err(_) if layer.size <= MAX_BYTES => sboms_in_layer(&store.blob_path(&layer.digest))?,
-            Err(_) => return None,
+            Err(_) => sboms_in_layer(&store.blob_path(&layer.digest))?,
         };
         for bytes in sboms {
             let sbom = Value::parse(&bytes).ok()?;
@@ -191,15 +190,15 @@ fn sboms_in_directory(directory: &Path) -> Option<Vec<Vec<u8>>> {
 }
 
 fn sboms_in_layer(blob: &Path) -> Option<Vec<Vec<u8>>> {
-    let mut reader =
-        Reader::new(BufReader::with_capacity(1 << 16, File::open(blob).ok()?), Strictness::Layer);
+    let mut reader = Reader::new(BufReader::new(File::open(blob).ok()?), Strictness::Layer);
     let mut sboms = Vec::new();
     while let Some(entry) = reader.next_entry().ok()? {
-        if entry.path.starts_with(SBOMS.as_bytes()) && entry.size() > 0 {
+        if entry.path.starts_with(SBOMS.as_bytes()) && (1..=MAX_BYTES).contains(&entry.size()) {
             let mut bytes = Vec::new();
             reader.read_to_end(&mut bytes).ok()?;
             sboms.push(bytes);
         }
+        reader.seek_past_data().ok()?;
     }
     Some(sboms)
 }

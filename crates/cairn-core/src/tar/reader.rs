@@ -75,6 +75,16 @@ pub struct Reader<R: Read> {
 
 type Block = [u8; BLOCK];
 
+impl<R: Read + io::Seek> Reader<io::BufReader<R>> {
+    /// Leaves the rest of the entry's data unread, which is quicker than reading past it.
+    pub fn seek_past_data(&mut self) -> io::Result<()> {
+        self.source.seek_relative(i64::try_from(self.left).map_err(io::Error::other)?)?;
+        self.offset += std::mem::take(&mut self.left);
+        self.sparse = None;
+        Ok(())
+    }
+}
+
 impl<R: Read> Reader<R> {
     pub fn new(source: R, accept: Strictness) -> Reader<R> {
         let rules = Rules::new(accept == Strictness::Canonical);
