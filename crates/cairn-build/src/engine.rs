@@ -19,12 +19,14 @@
 mod attempt;
 mod build;
 mod builder;
+mod cleanup;
 mod context;
 mod copies;
 mod emulation;
 mod finished;
 pub mod last_build;
 pub mod logs;
+mod measured;
 mod order;
 mod package;
 mod part;
@@ -66,6 +68,7 @@ use workers::Workers;
 pub use attempt::Attempt;
 pub use builder::Builder;
 pub use finished::roots_except;
+pub use measured::Sizes;
 pub use part::Part;
 use pulled::Prebuilt;
 pub use shell::{Shell, ShellEnd, Streams};
@@ -85,6 +88,8 @@ pub struct Options {
     pub no_cache: bool,
     /// The same for [`Engine::targets`] only.
     pub rebuild: bool,
+    /// Keeps no steps, not even those of packages that were named, are not recorded or failed.
+    pub discard_steps: bool,
     /// Runs tests again, whatever the store knows of them.
     pub retest: bool,
     /// Records what is built instead of comparing it.
@@ -113,6 +118,7 @@ impl Default for Options {
             idle_cpus: false,
             no_cache: false,
             rebuild: false,
+            discard_steps: false,
             retest: false,
             update: false,
             foreign: None,
@@ -147,6 +153,8 @@ pub struct Engine {
     /// Packages whose own build is asked for: it goes before a pulled image, and with
     /// [`Options::update`] nothing else will do.
     pub targets: BTreeSet<Name>,
+    /// Packages that the user named, and may be working on. Their steps and those of their tests are kept.
+    pub named: BTreeSet<Name>,
     /// Packages that `--build-context` replaces, and all above them.
     pub replaced: BTreeSet<Name>,
     alone: OnceLock<BTreeMap<Name, Prebuilt>>,
@@ -220,6 +228,7 @@ impl Engine {
             digests: Mutex::new(Digests::default()),
             imported: BTreeMap::new(),
             targets: BTreeSet::new(),
+            named: BTreeSet::new(),
             replaced: BTreeSet::new(),
             alone: OnceLock::new(),
             images: Mutex::new(HashMap::new()),

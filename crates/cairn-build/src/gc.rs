@@ -1,5 +1,6 @@
 //! Garbage collection: what the package trees that use a store still need.
 
+use crate::chain::Trees;
 use crate::engine::last_build;
 use crate::engine::roots_except;
 use crate::progress::Silent;
@@ -132,6 +133,12 @@ fn other(root: &Path, platform: Platform, store: &Arc<Store>) -> Result<Engine> 
 /// Adds what the tree of `engine` needs; gives whether all of its definitions could be read.
 fn keep(engine: &Engine, kept: &mut GcRoots, report: &dyn Report) -> Result<bool> {
     kept.roots.extend(engine.roots().map_err(|error| Failure::from(&error))?);
+    // An image is needed unpacked only while something is being built on it.
+    let finished = engine.finished_all(&graph::sound(&engine.tree)).map_err(|error| Failure::from(&error))?;
+    let images =
+        finished.values().filter(|built| engine.tree.packages[&built.record.name].application.is_none());
+    let layers = images.flat_map(|built| &built.record.layers);
+    kept.unpacked.extend(layers.map(|layer| (*layer, Trees::layer_key(layer))));
     let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
     kept.logs.extend(names.map(|name| engine.tree.platform.variant_of(name).flat()));
     let readable = graph::sound(&engine.tree);

@@ -11,7 +11,7 @@
 //!   sources/sha256/HEX fetched files
 //!   users/HEX          the path of a package tree that uses the store
 //!   logs/              what commands printed
-//!   locks/             one file for each named lock, and `store`
+//!   locks/             one file for each named lock and each [`Claim`], and `store`
 //!   dirty/             one file for each process whose writes may not be on disk yet
 //!   unchecked/         marks of what a crash of the machine can have damaged
 //!   tmp/               whatever is not finished
@@ -23,10 +23,12 @@
 //! is used. Trees cannot be checked that cheaply: they are compared with their sums by
 //! [`Store::verify`], and once when they are needed after a crash of the machine or in a copy of the store.
 //!
-//! Several processes may use one store at once. [`Store::gc`] waits for all of them.
+//! Several processes may use one store at once. [`Store::gc`] waits for all of them; a [`Removal`] spares
+//! the trees that they have claimed.
 
 mod access;
 mod blob;
+mod claims;
 mod copied;
 mod dirty;
 mod gc;
@@ -50,6 +52,7 @@ use crate::digest::Digest;
 use crate::tar;
 
 pub use blob::BlobWriter;
+pub use claims::{Claim, Removal};
 pub use gc::{Freed, GcRoots};
 pub use lock::{Guard, Lock};
 pub use remove::remove_all;
@@ -141,6 +144,12 @@ impl Store {
     /// True if files carry their true owners because root made them.
     pub fn is_root(&self) -> bool {
         self.root
+    }
+
+    /// How many more bytes its file system takes, if that says so.
+    pub fn free_bytes(&self) -> Option<u64> {
+        let disk = rustix::fs::statvfs(&self.home).ok().filter(|disk| disk.f_blocks > 0)?;
+        Some(disk.f_bavail.saturating_mul(disk.f_frsize))
     }
 
     /// Where logs are kept; their names are up to the caller.

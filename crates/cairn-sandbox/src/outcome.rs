@@ -18,6 +18,8 @@ pub struct Outcome {
     pub owners: BTreeMap<Vec<u8>, (u32, u32)>,
     /// CPU time of all its processes. `None` if the caller ignores SIGCHLD, which discards it.
     pub cpu_time: Option<Duration>,
+    /// The most bytes of memory that one of its processes held. `None` in the same case.
+    pub memory: Option<u64>,
 }
 
 impl Outcome {

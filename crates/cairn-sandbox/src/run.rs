@@ -80,7 +80,7 @@ fn carry_out(
     // The other end must close when init ends.
     drop(plan);
     let heard = listen(&init, ours.as_fd(), request, &mut log);
-    let cpu_time = sys::cpu_time_at_exit(&init).ok();
+    let usage = sys::usage_at_exit(&init).ok();
     let ended = waitid(WaitId::PidFd(init.as_fd()), WaitIdOptions::EXITED);
     // Now nobody is left who could write.
     while log.as_mut().is_some_and(Log::copy) {}
@@ -90,7 +90,7 @@ fn carry_out(
         Err(Errno::CHILD) => None,
         ended => ended.map_err(|errno| isolation("wait for the sandbox", errno))?,
     };
-    heard?.outcome(request, ended.map(|status| format!("{status:?}")), cpu_time)
+    heard?.outcome(request, ended.map(|status| format!("{status:?}")), usage)
 }
 
 fn start(plan: &mut Plan, socket: &OwnedFd) -> Result<OwnedFd, Error> {
@@ -254,7 +254,7 @@ impl Heard {
         self,
         request: &Request,
         ended: Option<String>,
-        cpu_time: Option<Duration>,
+        usage: Option<(Duration, u64)>,
     ) -> Result<Outcome, Error> {
         if let Some((step, index, source)) = self.failed {
             return Err(explain(step, index, source, request));
@@ -263,7 +263,8 @@ impl Heard {
         match self.status.or_else(killed) {
             None => Err(Error::Died(ended.unwrap_or_default())),
             Some(status) => {
-                Ok(Outcome { status, reason: self.fatal.or(self.tried), owners: self.owners, cpu_time })
+                let (reason, (cpu_time, memory)) = (self.fatal.or(self.tried), usage.unzip());
+                Ok(Outcome { status, reason, owners: self.owners, cpu_time, memory })
             }
         }
     }

@@ -134,8 +134,8 @@ pub fn can_fork(stack: &mut [u8]) -> bool {
 }
 
 /// Waits until the child has ended, without reaping it. Returns the CPU time, user and system, of
-/// the child and of all processes that it waited for.
-pub fn cpu_time_at_exit(pidfd: impl AsFd) -> Result<Duration> {
+/// the child and of all processes that it waited for, and the most bytes of memory that one of them held.
+pub fn usage_at_exit(pidfd: impl AsFd) -> Result<(Duration, u64)> {
     // SAFETY: the structure holds only integers, for which zero is valid.
     let mut usage: libc::rusage = unsafe { std::mem::zeroed() };
     let options = (libc::WEXITED | libc::WNOWAIT) as usize;
@@ -143,7 +143,7 @@ pub fn cpu_time_at_exit(pidfd: impl AsFd) -> Result<Duration> {
     // SAFETY: the kernel writes only `usage`, which outlives the call; Linux accepts a null `infop`.
     unsafe { call(libc::SYS_waitid, args) }?;
     let duration = |time: libc::timeval| Duration::new(time.tv_sec as u64, time.tv_usec as u32 * 1000);
-    Ok(duration(usage.ru_utime) + duration(usage.ru_stime))
+    Ok((duration(usage.ru_utime) + duration(usage.ru_stime), usage.ru_maxrss as u64 * 1024))
 }
 
 /// End this process at once, without running destructors.

@@ -16,7 +16,6 @@ use cairn_core::parallel;
 use cairn_core::store::Freed;
 use cairn_core::tree::application::records;
 use cairn_core::tree::{Name, Package, Tree};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Without `--cpus`, commands see this many, and also the idle ones.
@@ -30,6 +29,7 @@ pub struct BuildOptions {
     pub jobs: Option<usize>,
     pub cpus: Option<u32>,
     pub no_cache: bool,
+    pub discard_steps: bool,
     pub offline: bool,
     pub twins: bool,
     /// Record the digests instead of comparing them.
@@ -43,6 +43,7 @@ impl BuildOptions {
         jobs: None,
         cpus: None,
         no_cache: false,
+        discard_steps: false,
         offline: false,
         twins: false,
         update: false,
@@ -72,6 +73,7 @@ impl Workspace {
             idle_cpus: chosen.cpus.is_none(),
             update: chosen.update,
             no_cache: chosen.no_cache,
+            discard_steps: chosen.discard_steps,
             foreign: chosen.engine,
             ..Options::default()
         };
@@ -154,10 +156,12 @@ impl Workspace {
         self.provide_pins(&engine.tree, targets, offline)
     }
 
-    /// Gets all images and sources before hours of compiling.
+    /// Gets all images and sources, and checks that there is room, before hours of compiling.
     pub fn fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
         self.provide_images(engine, targets, offline)?;
-        let left = lacking_sources(engine, targets)?;
+        let left = engine.unfinished(targets)?;
+        self.require_room(engine, &left)?;
+        let left = lacking_sources(engine, &left);
         self.download(engine, &left, offline).inspect_err(|_| {
             for package in &left {
                 if package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err()) {
@@ -169,10 +173,14 @@ impl Workspace {
         })
     }
 
-    /// The same for a command that continues after a failure: missing sources are only announced.
+    /// The same for a command that continues after a failure: what is lacking is only announced.
     pub fn try_fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
         self.provide_images(engine, targets, offline)?;
-        if let Err(failure) = self.download(engine, &lacking_sources(engine, targets)?, offline) {
+        let left = engine.unfinished(targets)?;
+        if let Err(failure) = self.require_room(engine, &left) {
+            self.ui.warn(&failure.line());
+        }
+        if let Err(failure) = self.download(engine, &lacking_sources(engine, &left), offline) {
             self.ui.note(&failure.line());
         }
         Ok(())
@@ -195,22 +203,21 @@ impl Workspace {
     }
 }
 
-/// The unfinished packages that lack a source. One that was begun has what it needs.
-fn lacking_sources<'a>(engine: &'a Engine, targets: &[Name]) -> Result<Vec<&'a Package>> {
-    let left = engine.unfinished(targets)?;
-    let unfinished: BTreeSet<&Name> = left.iter().collect();
+/// Whether some steps of `name`, which is one of the unfinished packages `left`, are done.
+pub(crate) fn is_begun(engine: &Engine, name: &Name, left: &[Name]) -> bool {
     // `look` walks all that is below a package, so it is called only for those that could start now.
-    let begun = |name: &Name| {
-        engine.reuses(name)
-            && !engine.tree.packages[name].dependencies().iter().any(|need| unfinished.contains(need))
-            && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
-    };
+    engine.reuses(name)
+        && !engine.tree.packages[name].dependencies().iter().any(|need| left.contains(need))
+        && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
+}
+
+/// Those of the unfinished packages `left` that lack a source. One that was begun has what it needs.
+fn lacking_sources<'a>(engine: &'a Engine, left: &[Name]) -> Vec<&'a Package> {
     let lacks_source = |name: &Name| {
         engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
     };
-    Ok(left
-        .iter()
-        .filter(|name| lacks_source(name) && !begun(name))
+    left.iter()
+        .filter(|name| lacks_source(name) && !is_begun(engine, name, left))
         .map(|name| &engine.tree.packages[name])
-        .collect())
+        .collect()
 }

@@ -10,6 +10,7 @@
 //! | [`names`] | the packages that arguments name |
 //! | [`sources`] | the fetcher |
 //! | `build` | an engine, and all that must be fetched for it |
+//! | [`space`] | the disk and memory that a build needs |
 //! | `context` | what does not belong in an application's context |
 //! | `pins` | cairn.toml, pinned images and lock files |
 //! | `trust` | the gate, the client for publishers, and what this machine remembers |
@@ -29,6 +30,7 @@ pub mod selection;
 #[cfg(not(feature = "whole"))]
 pub mod small;
 pub mod sources;
+pub mod space;
 #[cfg(feature = "whole")]
 pub mod trust;
 

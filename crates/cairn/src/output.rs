@@ -16,7 +16,7 @@ pub mod stage;
 #[cfg(feature = "whole")]
 pub mod summary;
 
-pub use cairn_core::text::{count, redact, visible};
+pub use cairn_core::text::{count, redact, size, visible};
 pub use events::{difference_json, members, milliseconds};
 pub use meter::Meter;
 
@@ -150,18 +150,6 @@ pub fn duration(seconds: f64) -> String {
         60..=3599 => format!("{} m {:02} s", whole / 60, whole % 60),
         _ => format!("{} h {:02} m", whole / 3600, whole / 60 % 60),
     }
-}
-
-/// `1536` as `1.5 KiB`.
-pub fn size(bytes: u64) -> String {
-    let units = ["B", "KiB", "MiB", "GiB", "TiB"];
-    let mut value = bytes as f64;
-    let mut unit = 0;
-    while value >= 1024.0 && unit + 1 < units.len() {
-        value /= 1024.0;
-        unit += 1;
-    }
-    if unit == 0 { format!("{bytes} B") } else { format!("{value:.1} {}", units[unit]) }
 }
 
 impl cairn_core::report::Report for Output {

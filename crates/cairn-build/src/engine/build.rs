@@ -9,7 +9,7 @@ use cairn_core::plan::{ImageRef, Plan};
 use super::package::Package;
 use super::stage::{Build, StepTime};
 use super::workers::Order;
-use super::{Built, Engine};
+use super::{Built, Engine, Sizes};
 use crate::drivers::{self, Foreign};
 use crate::error::Error;
 use crate::lineage::{self, Lineage};
@@ -42,7 +42,15 @@ impl Package<'_> {
                 if self.source.application.is_some() {
                     super::last_build::remember(self, &build.found)?;
                 }
-                (files?.layers, Some(build.take_times()), build.lineage)
+                let (layers, times) = (files?.layers, build.take_times());
+                self.remember_times(&times)?;
+                if let Some(sizes) = build.sizes {
+                    self.remember_sizes(Sizes {
+                        image: layers.iter().map(|layer| layer.size).sum(),
+                        ..sizes
+                    })?;
+                }
+                (layers, Some(times), build.lineage)
             }
             Some(foreign) => (self.build_with(foreign, &plan)?, None, self.engine.builder.with(None)),
         };

@@ -11,7 +11,6 @@ use cairn_core::tree::Name;
 use super::pulled::{self, Prebuilt};
 use super::schedule::Task;
 use super::{Built, Engine, order};
-use crate::chain::Trees;
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::record::{BuildRecord, Origin};
@@ -94,7 +93,7 @@ impl Engine {
             roots.extend(
                 source.pins().flat_map(|(_, pin)| [pin, crate::pinned::key(&pin, self.tree.platform)]),
             );
-            roots.push(self.estimate_key(node.name.as_str()));
+            roots.extend([self.estimate_key(node.name.as_str()), self.sizes_key(&node.name)]);
             let mut built = None;
             if let Some(Prebuilt { key, record }) = alone.get(&node.name) {
                 roots.push(*key);
@@ -119,7 +118,7 @@ impl Engine {
                 );
                 roots.push(super::reproduced::reproduced_key(&built.record));
                 roots.push(super::reproduced::differed_key(self.builder, &built.record));
-                roots.extend(built.record.layers.iter().map(Trees::layer_key));
+                roots.push(super::measured::times_key(&built.record.definition));
                 finished.insert(node.name, Arc::new(built));
             }
         }

@@ -21,12 +21,11 @@ pub fn key(dir: &Path) -> Digest {
 
 pub(super) fn remember(package: &Package<'_>, steps: &[Digest]) -> Result<(), Error> {
     let (store, source) = (&package.engine.store, package.source);
-    let mut roots = vec![BuildRecord::key(&package.definition)];
+    let mut roots =
+        vec![BuildRecord::key(&package.definition), super::measured::times_key(&package.definition)];
     roots.extend(steps.iter().chain(source.needs.sources.keys()));
     roots.extend(source.pins().flat_map(|(_, pin)| [pin, pinned::key(&pin, source.platform())]));
-    for image in source.needs.images.keys() {
-        roots.extend(package.image(image)?.layers.iter().map(|layer| Trees::layer_key(&layer.digest)));
-    }
+    roots.extend(package.input_layers()?.iter().map(Trees::layer_key));
     let lines: Vec<String> = roots.iter().map(Digest::to_string).collect();
     store.put_step(&key(&source.dir), lines.join("\n").as_bytes())?;
     store.register(&source.dir).map_err(Error::Io)

@@ -1,20 +1,24 @@
 //! One package with all that it is built from.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use cairn_core::digest::Digest;
 use cairn_core::graph;
 use cairn_core::image::{Config, Image};
 use cairn_core::plan::{self, ImageRef, Plan};
-use cairn_core::store::{Guard, Lock};
+use cairn_core::store::{self, Claim, Guard, Lock};
 use cairn_core::tree::{self, Name};
 
+use super::cleanup::Use;
 use super::{Built, Engine};
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::progress::Event;
 use crate::record::{BuildRecord, Origin};
+
+/// The lock on a definition is this, followed by its digest.
+pub(super) const BUILD_LOCK: &str = "build-";
 
 /// A package with all it is built from.
 pub struct Package<'a> {
@@ -25,6 +29,9 @@ pub struct Package<'a> {
     pub(super) definition: Digest,
     /// The packages it needs.
     pub(super) needs: BTreeMap<Name, Arc<Built>>,
+    /// Keeps other builds from removing the trees in `used`.
+    claim: Claim<'a>,
+    used: Mutex<Vec<(Digest, Use)>>,
 }
 
 impl Built {
@@ -88,6 +95,8 @@ impl Engine {
             definition: graph::definition_digest(package, &images),
             source: package,
             needs,
+            claim: self.store.claim(),
+            used: Mutex::default(),
         }
     }
 }
@@ -115,11 +124,24 @@ impl Package<'_> {
 
     /// Only one process builds a definition at a time.
     pub(super) fn lock(&self) -> Result<Guard, Error> {
-        let name = format!("build-{}", self.definition.hex());
+        // This tells a removal that the lock's holder claims its trees.
+        self.claim.add(&self.definition)?;
+        let name = format!("{BUILD_LOCK}{}", self.definition.hex());
         if super::is_locked(&self.engine.store, &name) {
             self.tell(&Event::Waiting { package: self.name.clone() });
         }
         Ok(self.engine.store.lock(&name, Lock::Exclusive)?)
+    }
+
+    /// Claims a tree until this is dropped. That must come before asking whether the tree is there.
+    pub(super) fn hold(&self, tree: &Digest, purpose: Use) -> Result<(), store::Error> {
+        self.used.lock().expect("no panic while it is held").push((*tree, purpose));
+        self.claim.add(tree)
+    }
+
+    /// The trees that it holds.
+    pub(super) fn used(&self) -> Vec<(Digest, Use)> {
+        self.used.lock().expect("no panic while it is held").clone()
     }
 
     /// The plan up to `target`, the last stage if `None`.

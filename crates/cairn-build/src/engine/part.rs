@@ -14,6 +14,7 @@ use cairn_core::tree::Name;
 use super::package::Package;
 use super::stage::{Build, StepTime};
 use super::{Built, Engine};
+use crate::chain::Trees;
 use crate::error::{Cause, Error};
 use crate::progress::Event;
 
@@ -57,6 +58,7 @@ impl Engine {
         package.tell(&Event::Planned { packages: vec![name.clone()], estimates });
         package.tell(&Event::PackageStarted { package: name.clone() });
         let ran = build.run();
+        package.keep_trees();
         let steps = build.take_times();
         if ran.is_ok() {
             self.remember(&estimate_name, StepTime::sum(&steps));
@@ -75,7 +77,7 @@ impl Engine {
 
     /// What the store knows of the steps of `stage` (the last one if `None`) of the
     /// definition as it is now. Executes nothing: the first step that has not run here
-    /// and all after it have no time.
+    /// and all after it have no time. A finished package has times even if its steps are gone.
     ///
     /// # Errors
     ///
@@ -88,24 +90,36 @@ impl Engine {
         let plan = package.plan(stage)?;
         let mut build = Build::new(&package, &plan, is_image(&package, &plan))?;
         build.look = true;
-        match build.run() {
-            Ok(_) => {}
-            Err(Error::Step(failure)) if matches!(failure.cause, Cause::NotRun) => {}
-            Err(error) => return Err(error),
-        }
         let stage = build.stage_name(plan.stages.len() - 1);
-        Ok(Part { name: name.clone(), stage, steps: build.take_times(), seconds: 0.0 })
+        let part = |steps| Part { name: name.clone(), stage, steps, seconds: 0.0 };
+        if package.finished()?.is_some()
+            && let Some(steps) = package.recall_times(build.take_times())
+        {
+            return Ok(part(steps));
+        }
+        match package.may_have_steps()?.then(|| build.run()) {
+            None | Some(Ok(_)) => {}
+            Some(Err(Error::Step(failure))) if matches!(failure.cause, Cause::NotRun) => {}
+            Some(Err(error)) => return Err(error),
+        }
+        Ok(part(build.take_times()))
     }
 
     /// What the store has of the steps of an unfinished package: the next build goes on
     /// from there.
     pub(super) fn begun(&self, package: &Package<'_>) -> Vec<Digest> {
         let look = || -> Result<Vec<Digest>, Error> {
+            if !package.may_have_steps()? {
+                return Ok(Vec::new());
+            }
             let plan = package.plan(None)?;
             let mut build = Build::new(package, &plan, true)?;
             build.look = true;
             // It ends with the first step that is missing, which is what is asked here.
             let _ = build.run();
+            if !build.found.is_empty() {
+                build.found.extend(package.input_layers()?.iter().map(Trees::layer_key));
+            }
             Ok(build.found)
         };
         // A definition that cannot be planned has no steps.
@@ -136,6 +150,21 @@ impl Engine {
         let known = known.map(|(number, stage)| stage.name.clone().unwrap_or_else(|| number.to_string()));
         let known = known.collect();
         Err(Error::NoStage { package: name.clone(), stage: wanted.to_owned(), known })
+    }
+}
+
+impl Package<'_> {
+    /// The layers of the images that it is built from.
+    pub(super) fn input_layers(&self) -> Result<Vec<Digest>, Error> {
+        let images: Vec<_> =
+            self.source.needs.images.keys().map(|image| self.image(image)).collect::<Result<_, _>>()?;
+        Ok(images.iter().flat_map(|image| &image.layers).map(|layer| layer.digest).collect())
+    }
+
+    /// Looking for steps unpacks the inputs. That is not worth it for a package that never ran a command here.
+    fn may_have_steps(&self) -> Result<bool, Error> {
+        let has_logs = self.engine.store.logs().join(self.source.log_name().flat()).exists();
+        Ok(has_logs || self.input_layers()?.iter().all(|layer| self.engine.trees.has(layer)))
     }
 }
 

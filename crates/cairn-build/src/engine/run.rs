@@ -156,6 +156,7 @@ impl Build<'_> {
         let id = key.finish();
         let view = self.view_of(None)?;
         let node = view.lookup(source.as_bytes(), true)?;
+        self.hold(&id)?;
         if !trees.has(&id) {
             let tmp = self.package.engine.store.tmp_dir()?;
             let root = new_root(tmp.path())?;
@@ -211,6 +212,9 @@ impl Build<'_> {
             // Now, since what the command wrote is removed right after.
             let full_disk = is_full(root);
             return Err(Cause::Command { status: outcome.status, refusal: outcome.reason, full_disk });
+        }
+        if let Some(sizes) = &mut self.sizes {
+            sizes.memory = sizes.memory.max(outcome.memory.unwrap_or(0));
         }
         let mut links = links;
         bring_links_up(root, below, &outcome.owners)?;

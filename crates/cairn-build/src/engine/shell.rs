@@ -12,6 +12,7 @@ use cairn_core::tree::Name;
 use cairn_sandbox::Status;
 
 use super::Engine;
+use super::package::Package;
 use super::part::is_image;
 use super::stage::{Build, Files};
 use crate::copy::upper::Upper;
@@ -47,6 +48,8 @@ pub struct Shell<'a> {
     name: Name,
     stage: String,
     files: Files,
+    /// Holds the claim on those files.
+    _package: Package<'a>,
     config: Config,
     /// The step that failed, if one did: the shell shows the files before it.
     pub failed: Option<Error>,
@@ -75,11 +78,15 @@ impl Engine {
                 None => return Err(error),
             },
         };
+        let stage = build.stage_name(place);
+        drop(build);
+        package.keep_trees();
         Ok(Shell {
             engine: self,
             name: name.clone(),
-            stage: build.stage_name(place),
+            stage,
             files,
+            _package: package,
             config: plan.stages[place].config.clone(),
             failed,
         })

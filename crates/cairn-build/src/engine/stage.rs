@@ -21,8 +21,11 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use cairn_core::digest::Digest;
 use cairn_core::image;
 use cairn_core::plan::{self, Base, CopyFrom, ImageRef, Op, Plan};
+use cairn_core::store;
 
+use super::cleanup::{self, Use};
 use super::context::BuildContext;
+use super::measured::{self, Sizes};
 use super::package::Package;
 use crate::chain::{Chain, MAX_TREES, Tree, set_root_mode};
 use crate::copy::Copy;
@@ -65,6 +68,11 @@ pub struct Build<'a> {
     pub(super) index: usize,
 
     total: usize,
+    /// Those of all steps, and that of the step at hand.
+    trails: std::collections::BTreeMap<u32, Digest>,
+    trail: Digest,
+    /// What the steps have taken so far. `None` if that is not the whole story, or not worth keeping.
+    pub(super) sizes: Option<Sizes>,
     /// Keys and trees that the store had, for a garbage collection.
     pub(super) found: Vec<Digest>,
     /// Only what the store has: the first step that would have to be executed ends it.
@@ -174,6 +182,9 @@ impl<'a> Build<'a> {
             lineage: package.engine.builder.with(None),
             index: 0,
             total: plan.stages.iter().map(|stage| stage.steps.len()).sum(),
+            trails: cleanup::trails(&package.source.recipe),
+            trail: package.definition,
+            sizes: (package.source.application.is_none() && !package.name.is_test()).then(Sizes::default),
             found: Vec::new(),
             look: false,
             origins: Origins::default(),
@@ -185,6 +196,10 @@ impl<'a> Build<'a> {
     /// Executes all stages; gives the files of the last one.
     pub fn run(&mut self) -> Result<Files, Error> {
         self.check_layers()?;
+        if let Some(twins) = &self.package.engine.options.twins {
+            let purpose = Use::Image(ImageRef::Package(twins.name.clone()));
+            twins.layers.iter().try_for_each(|layer| self.hold_for(layer, purpose.clone()))?;
+        }
         for stage in 0..self.plan.stages.len() {
             let files = self.stage(stage)?;
             self.finished.push(files);
@@ -217,6 +232,7 @@ impl<'a> Build<'a> {
                 }
             }
         }
+        self.index = 0;
         times
     }
 
@@ -253,6 +269,7 @@ impl<'a> Build<'a> {
         };
         for step in &planned.steps {
             self.index += 1;
+            self.trail = self.trails.get(&step.span.start).copied().unwrap_or(self.trail);
             let at = CurrentStep { stage, step, output };
             if let Err(cause) = self.step(at, &mut files) {
                 self.partial = Some((stage, files));
@@ -322,13 +339,24 @@ impl<'a> Build<'a> {
     }
 
     /// The files of an image that is not made here.
-    fn image(&self, image: &ImageRef) -> Result<Files, Error> {
-        let image = self.package.image(image)?;
+    fn image(&self, wanted: &ImageRef) -> Result<Files, Error> {
+        let image = self.package.image(wanted)?;
         let mut files = Files { chain: Chain::default(), layers: image.layers.clone() };
         for layer in &image.layers {
+            self.hold_for(&layer.digest, Use::Image(wanted.clone()))?;
             files.chain.push(self.package.engine.trees.of_layer(&layer.digest)?);
         }
         Ok(files)
+    }
+
+    /// Claims a tree that the step at hand makes or takes from the store.
+    pub(super) fn hold(&self, tree: &Digest) -> Result<(), store::Error> {
+        self.hold_for(tree, Use::Step(self.trail))
+    }
+
+    fn hold_for(&self, tree: &Digest, purpose: Use) -> Result<(), store::Error> {
+        // `gc` looks at builds, and must work on a full disk.
+        self.package.hold(tree, purpose).or_else(|error| if self.look { Ok(()) } else { Err(error) })
     }
 
     /// The chain that `from` means, except for the context.
@@ -395,6 +423,7 @@ impl<'a> Build<'a> {
         key.digests(&chain.ids());
         let id = key.finish();
         let trees = &self.package.engine.trees;
+        self.hold(&id)?;
         if !trees.has(&id) {
             self.may_execute()?;
             let tmp = self.package.engine.store.tmp_dir()?;
@@ -436,6 +465,7 @@ impl<'a> Build<'a> {
                 let ids = record.layer.map(|(layer, _)| layer).into_iter().chain([record.tree]);
                 self.writers.extend(ids.map(|id| (id, at.step.clone())));
             }
+            self.sizes = self.sizes.filter(|_| !matches!(at.step.op, Op::Run(_)));
             self.done(at, Some(&record), true);
             self.found.extend([key, Origins::key(&record.tree)]);
             add(files, &record);
@@ -467,6 +497,10 @@ impl<'a> Build<'a> {
         if self.keeps_origins(at) {
             engine.store.put_step(&Origins::key(&record.tree), &self.origins.encode())?;
         }
+        if let Some(sizes) = &mut self.sizes {
+            sizes.steps += measured::disk_usage(&root);
+        }
+        self.hold(&record.tree)?;
         engine.trees.commit(&root, &record.tree, made.links)?;
         record.seconds = started.elapsed().as_secs_f64();
         let own_cpu_time = thread_cpu_time().saturating_sub(cpu_before);
@@ -525,6 +559,7 @@ impl<'a> Build<'a> {
             return Ok(None);
         }
         let record = engine.store.get_step(key)?.and_then(|bytes| Record::decode(&bytes));
+        record.iter().try_for_each(|record| self.hold(&record.tree))?;
         Ok(record.filter(|record| {
             engine.trees.has(&record.tree)
                 && record.layer.is_none_or(|(digest, _)| engine.store.has_blob(&digest))

@@ -7,6 +7,7 @@ use cairn_core::graph;
 use cairn_core::plan::Plan;
 use cairn_core::tree::{FileKind, Name};
 
+use super::cleanup::Cleanup;
 use super::order::BOOTSTRAP;
 use super::package::Package;
 use super::schedule::{self, OnFailure, Task};
@@ -138,18 +139,22 @@ impl Engine {
         for (place, built) in done.iter().enumerate() {
             built.iter().for_each(|built| warn(place, built));
         }
+        let cleanup = Cleanup::new(self, rest.iter().map(|place| &names[*place]));
         let (results, failed) = schedule::run(self.options.jobs, &left, on_failure, |index, fresh| {
             let _busy = self.busy();
             let place = rest[index];
             let had = tasks[place].needs.iter().filter_map(|need| done[*need].clone());
             let package = self.package(&names[place], had.chain(fresh).collect());
-            let built = self.one(&package, names, tasks, place, on_failure)?;
+            let built = self.one(&package, names, tasks, place, on_failure);
+            cleanup.after(package, built.as_deref().ok());
+            let built = built?;
             // After a single package, the error itself follows at once.
             if rest.len() > 1 {
                 warn(place, &built);
             }
             Ok(built)
         });
+        cleanup.finish();
         for (place, result) in rest.iter().zip(results) {
             done[*place] = result;
         }

@@ -91,9 +91,12 @@ impl Store {
 
     /// A path under `tmp/` that no other process uses.
     pub(super) fn temporary(&self) -> PathBuf {
+        self.home.join("tmp").join(self.unique_name())
+    }
+
+    pub(super) fn unique_name(&self) -> String {
         static COUNT: AtomicU64 = AtomicU64::new(0);
-        let count = COUNT.fetch_add(1, Ordering::Relaxed);
-        self.home.join(format!("tmp/{}-{count}", self.dirty.nonce()))
+        format!("{}-{}", self.dirty.nonce(), COUNT.fetch_add(1, Ordering::Relaxed))
     }
 }
 

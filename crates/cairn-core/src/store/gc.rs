@@ -5,7 +5,7 @@
 //! `sha256:` and 64 digits. A text that only looks like a reference keeps too much,
 //! never too little.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Read;
 use std::os::unix::fs::{FileExt, MetadataExt};
@@ -44,6 +44,8 @@ pub struct GcRoots {
     pub since: Option<SystemTime>,
     /// Every source, because some definition cannot say which ones it needs.
     pub all_sources: bool,
+    /// Trees that can be unpacked again, each with the only root that keeps it. Their blobs are not affected.
+    pub unpacked: BTreeMap<Digest, Digest>,
 }
 
 impl Store {
@@ -82,11 +84,14 @@ impl Store {
             roots.extend(used_since(&self.home.join("steps"), since)?);
         }
         let reachable = reachable(&self.home, &roots);
+        let mut trees = reachable.clone();
+        trees.retain(|tree| kept.unpacked.get(tree).is_none_or(|root| reachable.contains(root)));
         let mut sweep = Sweep { store: &self, since: kept.since, rehearsal, report, freed: Freed::default() };
         // Records go before what they name, in case this is interrupted.
         for dir in ["steps", "trees", "blobs/sha256", "sources/sha256"] {
             let all = kept.all_sources && dir == "sources/sha256";
-            sweep.dir(&self.home.join(dir), |name| all || is_kept(name, &reachable))?;
+            let needed = if dir == "trees" { &trees } else { &reachable };
+            sweep.dir(&self.home.join(dir), |name| all || is_kept(name, needed))?;
         }
         sweep.dir(&self.home.join("logs"), |name| kept.logs.contains(name))?;
         for package in fs::read_dir(self.logs()).into_iter().flatten().flatten() {

@@ -34,6 +34,21 @@ impl Guard {
     }
 }
 
+impl Drop for Guard {
+    /// Closing the file is not enough while a child that is being started has a copy of it.
+    fn drop(&mut self) {
+        let _ = flock(&self.file, FlockOperation::Unlock);
+    }
+}
+
+/// Whether somebody may be holding the file `path` exclusively.
+pub(super) fn is_held(path: &Path) -> bool {
+    match File::open(path) {
+        Ok(file) => flock(&Guard { file }.file, FlockOperation::NonBlockingLockShared).is_err(),
+        Err(error) => error.kind() != ErrorKind::NotFound,
+    }
+}
+
 /// The exclusive lock that is the file `path`, if nobody holds it.
 pub(super) fn alone(path: &Path) -> Result<Option<Guard>> {
     let file = open(path)?;

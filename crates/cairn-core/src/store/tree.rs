@@ -99,6 +99,9 @@ impl Store {
             fs::write(&temporary, print_owners(others)).map_err(at("write", &temporary))?;
             let sidecar = self.sidecar(id);
             fs::rename(&temporary, &sidecar).map_err(at("write", &sidecar))?;
+        } else if !place.exists() {
+            // A removal that was killed can have left the owners of an earlier tree of this name.
+            let _ = fs::remove_file(self.sidecar(id));
         }
         if let Some(sum) = sum {
             self.put_sum(id, &sum)?;
@@ -121,6 +124,11 @@ impl Store {
     /// Removes the tree `id` and what is kept beside it.
     pub(super) fn remove_tree(&self, id: &Digest) -> Result<()> {
         self.remove_whole(&self.tree_path(id))?;
+        self.remove_tree_notes(id)
+    }
+
+    /// Removes what is kept beside the tree `id`.
+    pub(super) fn remove_tree_notes(&self, id: &Digest) -> Result<()> {
         for path in [self.sidecar(id), sum::path(&self.home, id)] {
             match fs::remove_file(&path) {
                 Err(error) if error.kind() == io::ErrorKind::NotFound => {}

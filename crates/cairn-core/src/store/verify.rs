@@ -69,6 +69,12 @@ impl Store {
 
     fn compare_tree(&self, id: &Digest) -> std::result::Result<(), String> {
         let unreadable = |error| format!("cannot be read: {error}");
+        // A build must not remove it halfway. On a full or read-only disk there is no claim, and no build either.
+        let claim = self.claim();
+        let _ = claim.add(id);
+        if self.tree_path(id).symlink_metadata().is_err() {
+            return Ok(());
+        }
         match self.tree_sum(id).map_err(unreadable)? {
             None => Ok(()),
             Some(sum) if self.sum_tree(id).map_err(unreadable)? == sum => Ok(()),

@@ -32,6 +32,9 @@ pub struct EngineArgs {
     /// Ignore cached results and run every step again
     #[arg(long)]
     pub no_cache: bool,
+    /// Keep no steps for a later build, not even those of a package that is named or fails
+    #[arg(long)]
+    pub discard_steps: bool,
     /// Use only sources that are in the store already
     #[arg(long)]
     pub offline: bool,
@@ -69,7 +72,7 @@ pub struct Build {
     /// Run every step of the named packages again, but not those of their dependencies
     #[arg(long, requires = "names", conflicts_with = "from_layout")]
     pub rebuild: bool,
-    /// Print what would be built and for how long; build nothing
+    /// Print what would be built, and the time, disk and memory that takes; build nothing
     #[arg(long, conflicts_with = "update")]
     pub dry_run: bool,
     /// Let other machines build, behind a server that speaks the Remote Execution API (docs/guides/farm.md)

@@ -106,14 +106,15 @@ impl Dockerfile {
 
 impl EngineArgs {
     pub fn options(&self) -> BuildOptions {
-        let EngineArgs { engine, jobs, cpus, no_cache, offline, twins } = *self;
+        let EngineArgs { engine, jobs, cpus, no_cache, discard_steps, offline, twins } = *self;
         let engine = match engine {
             EngineName::Embedded => None,
             EngineName::Docker => Some(Foreign::Docker),
             EngineName::Podman => Some(Foreign::Podman),
             EngineName::Buildah => Some(Foreign::Buildah),
         };
-        BuildOptions { engine, jobs: jobs.map(usize::from), cpus, no_cache, offline, twins, update: false }
+        let jobs = jobs.map(usize::from);
+        BuildOptions { engine, jobs, cpus, no_cache, discard_steps, offline, twins, update: false }
     }
 }
 

@@ -41,6 +41,9 @@ pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
     if stages.is_empty() || !packages.is_empty() {
         let targets = workspace.lookup_in(&engine.tree).targets(&packages)?;
         engine.targets = targets.iter().cloned().collect();
+        if !packages.is_empty() {
+            engine.named.clone_from(&engine.targets);
+        }
         if args.dry_run {
             return plan(workspace, &engine, &targets, args.engine_args.twins, output);
         }
@@ -84,6 +87,8 @@ fn engine(workspace: &Workspace, args: &Build) -> Result<Engine> {
     let options = BuildOptions { update: args.update, twins, ..args.engine_args.options() };
     let mut engine = workspace.engine_with_stand_ins(&options, &args.build_context, &args.names)?;
     engine.options.rebuild = args.rebuild;
+    // The store of a second build is thrown away.
+    engine.options.discard_steps |= args.uncompared;
     if args.elsewhere {
         // Nobody waits for the second build once the comparison is killed.
         cairn_sandbox::end_with_parent(Signal::TERM, std::io::stdout())
@@ -195,7 +200,7 @@ fn result(built: &Built, recorded: bool) -> Value {
     ])
 }
 
-/// Says what would be built, and for how long.
+/// Says what would be built, and what that takes.
 fn plan(workspace: &Workspace, engine: &Engine, targets: &[Name], twins: bool, output: Output) -> Result<()> {
     let (names, tasks) = workspace.unfinished(engine, targets, twins)?;
     for (name, _) in missing_cross_inputs(engine, &names) {
@@ -222,6 +227,11 @@ fn plan(workspace: &Workspace, engine: &Engine, targets: &[Name], twins: bool, o
             format!("{} to build, about {} in all", count(number, "package"), duration(tasks.left(|_| 0.0)))
         }
     });
+    if !names.is_empty() && workspace.application().is_none() {
+        let (needs, room) = (workspace.needs(engine, &names), workspace.room());
+        output.note(&format!("That needs {}", needs.describe(room)));
+        needs.obstacle(room).iter().for_each(|failure| output.warn(&failure.line()));
+    }
     Ok(())
 }
 

@@ -1,6 +1,6 @@
 //! `cairn doctor`: what this machine lacks, and the command that fixes it.
 
-use crate::output::Output;
+use crate::output::{Output, count};
 use cairn_build::drivers::Foreign;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::hint::Scope;
@@ -10,7 +10,7 @@ use cairn_core::store::TempDir;
 use cairn_fetch::fetch::{client, debian, has_client, is_program};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
-use cairn_workspace::Workspace;
+use cairn_workspace::{BuildOptions, Workspace};
 use std::path::Path;
 
 pub fn run(workspace: &Workspace, output: Output) -> Result<()> {
@@ -21,7 +21,9 @@ pub fn run(workspace: &Workspace, output: Output) -> Result<()> {
         checks.push(cairn_sandbox::probe_emulation(&dir));
     }
     checks.extend(sources(workspace));
-    checks.extend([store, network()]);
+    checks.push(store);
+    checks.extend(space(workspace));
+    checks.push(network());
     checks.extend(Foreign::ALL.map(engine));
     for check in &checks {
         show(check, output);
@@ -109,6 +111,23 @@ fn store(workspace: &Workspace) -> (Check, Option<TempDir>) {
         }
     };
     (Check { name: "store", found, ok: place.is_some(), fix }, place)
+}
+
+/// What the rest of the tree takes. Few people build all of it, so lacking that is not a failure.
+fn space(workspace: &Workspace) -> Option<Check> {
+    let engine = workspace.engine(&BuildOptions::OFFLINE).ok()?;
+    let left = engine.unfinished(&workspace.lookup().ok()?.targets(&[]).ok()?).ok()?;
+    let (needs, room) = (workspace.needs(&engine, &left), workspace.room());
+    let found = match left.len() {
+        0 => "every package is in the store".to_owned(),
+        number => {
+            format!("building the remaining {} needs {}", count(number, "package"), needs.describe(room))
+        }
+    };
+    let fix = needs
+        .obstacle(room)
+        .map(|why| format!("{}; cairn build --dry-run NAME checks one package", why.line()));
+    Some(Check { name: "disk and memory", found, ok: true, fix })
 }
 
 fn network() -> Check {

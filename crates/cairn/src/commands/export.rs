@@ -18,6 +18,7 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     let mut engine = workspace.engine(&args.engine_args.options())?;
     let name = workspace.lookup()?.find(&args.name)?;
     let targets = std::slice::from_ref(&name);
+    engine.named.insert(name.clone());
     workspace.import_layouts(&mut engine, &args.finished.from_layout, targets)?;
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
     let built = engine.build(targets)?;

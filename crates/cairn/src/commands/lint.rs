@@ -119,9 +119,10 @@ fn report(package: &Package, finding: &Finding, is_warning: bool, output: Output
 }
 
 fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<()> {
-    let engine = workspace.engine(&BuildOptions::ONLINE)?;
+    let mut engine = workspace.engine(&BuildOptions::ONLINE)?;
     let mut count = 0;
     for name in workspace.lookup()?.targets(&names.names)? {
+        engine.named.insert(name.clone());
         let built = engine.build(std::slice::from_ref(&name))?;
         let image = built.iter().find(|built| built.record.name == name).map(|built| built.record.image);
         let package = engine.tree.packages[&name].clone();

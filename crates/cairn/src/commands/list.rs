@@ -2,7 +2,7 @@
 
 use crate::args::{List, Name as Named};
 use crate::output::{Output, count, duration, milliseconds, print_json, size, visible};
-use cairn_build::Engine;
+use cairn_build::{Engine, Sizes};
 use cairn_core::digests::Entry;
 use cairn_core::failure::{Result, doing};
 use cairn_core::image::Config;
@@ -49,10 +49,19 @@ pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         }
     }
     if output.json {
+        let sizes = workspace.sizes(&engine);
         for listed in &found {
-            let cpu_ms = finished.get(&listed.package.name).and_then(|built| built.record.cpu_milliseconds);
+            let record = finished.get(&listed.package.name).map(|built| &built.record);
+            let cpu_ms = record.and_then(|record| record.cpu_milliseconds);
+            let recorded = record.filter(|record| engine.recorded(&record.name) == Some(record.image));
+            let witnesses = recorded
+                .map(|record| engine.reproduced(record))
+                .transpose()
+                .map_err(doing("read the store"))?;
             let mut members = members(listed);
             members.push(("cpu_ms", cpu_ms.map_or(Value::Null, Value::from)));
+            members.push(("reproduced", Value::Bool(witnesses.flatten().is_some())));
+            members.push(("sizes", sizes.get(&listed.package.name).map_or(Value::Null, sizes_json)));
             print_json(&Value::object(members));
         }
         return Ok(());
@@ -79,6 +88,13 @@ pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         number => format!("{}; cairn show NAME describes one", count(number, "package")),
     });
     Ok(())
+}
+
+fn sizes_json(&Sizes { steps, image, sources, memory }: &Sizes) -> Value {
+    let members = [("steps", steps), ("image", image), ("sources", sources), ("memory", memory)];
+    Value::object(
+        members.map(|(name, bytes)| (name, Value::Number(i64::try_from(bytes).unwrap_or(i64::MAX)))),
+    )
 }
 
 fn look<'a>(engine: &'a Engine, name: &Name, built: bool) -> Result<Listed<'a>> {

@@ -48,6 +48,9 @@ pub fn run(workspace: &Workspace, args: &Test, output: Output) -> Result<()> {
     let mut engine = workspace.engine(&args.engine_args.options())?;
     engine.options.retest = args.again;
     let names = workspace.lookup()?.targets(&args.packages.names)?;
+    if !args.packages.names.is_empty() {
+        engine.named.extend(names.iter().cloned());
+    }
     let mut wanted: Vec<Wanted> = names.iter().map(|name| Wanted::new(name, args.upstream)).collect();
     let tests: Vec<Name> =
         wanted.iter().map(|one| one.test.clone()).filter(|test| exists(&engine, test)).collect();

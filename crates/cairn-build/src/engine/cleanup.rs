@@ -1,0 +1,182 @@
+//! Removing a package's trees as soon as nothing needs them, so that a build needs disk for one package at a time.
+//!
+//! ```text
+//! a package ends ──> somebody works on it? ──yes──> its trees are marked, and stay until `gc`
+//!                            │ no
+//!                            v
+//!                  its trees are spare ──> each goes when no unfinished package wants it and nobody has claimed it
+//! ```
+//!
+//! Images stay as blobs, from which a later build unpacks them again. Logs and records stay too.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Mutex;
+
+use cairn_core::containerfile::{Kind, Recipe};
+use cairn_core::digest::Digest;
+use cairn_core::plan::ImageRef;
+use cairn_core::store;
+use cairn_core::tree::{self, Name};
+
+use super::package::{BUILD_LOCK, Package};
+use super::{Built, Engine};
+use crate::progress::Event;
+use crate::steps::Key;
+
+/// Why a package uses a tree.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Use {
+    /// It is an unpacked layer of this image.
+    Image(ImageRef),
+    /// It is the result of a step with this [trail](trails).
+    Step(Digest),
+}
+
+/// For each instruction that changes files, by its offset in the recipe: a hash of its text and of the instructions
+/// that lead to it.
+///
+/// A step's key is known only once the steps before it have run. Its trail is known in advance, and tells which
+/// packages may share the step. A wrong guess costs disk or time, and never changes a result.
+pub fn trails(recipe: &Recipe) -> BTreeMap<u32, Digest> {
+    let mut found = BTreeMap::new();
+    let mut stages: Vec<(String, Digest)> = Vec::new();
+    for (number, stage) in recipe.stages.iter().enumerate() {
+        let base = stage.base.text.to_lowercase();
+        let below = stages.iter().find(|(name, _)| *name == base);
+        let mut trail = below.map_or(Digest::of(base.as_bytes()), |(_, trail)| *trail);
+        for instruction in &stage.instructions {
+            if !matches!(instruction.kind, Kind::Run(_) | Kind::Copy(_) | Kind::Add(_) | Kind::Workdir(_)) {
+                continue;
+            }
+            let mut key = Key::new("trail");
+            key.bytes(trail.as_bytes()).text(&instruction.text);
+            for (_, source) in
+                stages.iter().filter(|(name, _)| instruction.text.contains(&format!("from={name}")))
+            {
+                key.bytes(source.as_bytes());
+            }
+            trail = key.finish();
+            found.insert(instruction.span.start, trail);
+        }
+        stages.push((stage.name.clone().unwrap_or_else(|| number.to_string()), trail));
+    }
+    found
+}
+
+/// All that a build of `package` may use.
+fn uses(package: &tree::Package) -> BTreeSet<Use> {
+    let steps = trails(&package.recipe).into_values().map(Use::Step);
+    package.needs.images.keys().cloned().map(Use::Image).chain(steps).collect()
+}
+
+/// The key of the mark on a tree that somebody is working with.
+fn mark(tree: &Digest) -> Digest {
+    let mut key = Key::new("kept tree");
+    key.bytes(tree.as_bytes());
+    key.finish()
+}
+
+/// The removals of one build.
+pub struct Cleanup<'a> {
+    engine: &'a Engine,
+    state: Mutex<State>,
+}
+
+struct State {
+    /// What each package that is not finished may use.
+    wanted: BTreeMap<Name, BTreeSet<Use>>,
+    spare: BTreeMap<Digest, BTreeSet<Use>>,
+}
+
+impl<'a> Cleanup<'a> {
+    /// For a build of these packages.
+    pub fn new<'n>(engine: &'a Engine, names: impl Iterator<Item = &'n Name>) -> Self {
+        let wanted = names.map(|name| (name.clone(), uses(&engine.tree.packages[name]))).collect();
+        Self { engine, state: Mutex::new(State { wanted, spare: BTreeMap::new() }) }
+    }
+
+    /// A package has ended. `built` is `None` if it failed; its steps then stay, for the next attempt.
+    pub fn after(&self, package: Package<'_>, built: Option<&Built>) {
+        let name = package.name;
+        let mut used = package.used();
+        let layers = built.iter().flat_map(|built| &built.record.layers);
+        used.extend(layers.map(|layer| (*layer, Use::Image(ImageRef::Package(name.clone())))));
+        if package.is_worked_on(built) {
+            package.keep_trees();
+            used.clear();
+        }
+        // Its own claim would stand in the way.
+        drop(package);
+        let mut state = self.state.lock().expect("no panic while it is held");
+        if built.is_some() || self.engine.options.discard_steps {
+            state.wanted.remove(name);
+        }
+        for (tree, purpose) in used {
+            state.spare.entry(tree).or_default().insert(purpose);
+        }
+        if let Err(error) = self.sweep(&mut state) {
+            let text = format!("cannot remove its steps, so they stay until cairn gc: {error}");
+            self.engine.progress.event(&Event::Warning { package: name.clone(), text });
+        }
+    }
+
+    /// Nothing more is built. Only the steps of packages that did not finish are still worth keeping.
+    pub fn finish(self) {
+        let mut state = self.state.lock().expect("no panic while it is held");
+        for uses in state.wanted.values_mut() {
+            uses.retain(|purpose| matches!(purpose, Use::Step(_)) && !self.engine.options.discard_steps);
+        }
+        // `after` has warned of a store from which nothing can be removed.
+        let _ = self.sweep(&mut state);
+    }
+
+    fn sweep(&self, State { wanted, spare }: &mut State) -> Result<(), store::Error> {
+        let is_wanted = |uses: &BTreeSet<Use>| wanted.values().any(|wanted| !wanted.is_disjoint(uses));
+        let due: Vec<Digest> =
+            spare.iter().filter(|(_, uses)| !is_wanted(uses)).map(|(tree, _)| *tree).collect();
+        if due.is_empty() {
+            return Ok(());
+        }
+        let store = &self.engine.store;
+        let removal = store.removal()?;
+        // Earlier releases claim nothing, so one that is building may be using any tree.
+        if removal.has_unclaimed_lock(BUILD_LOCK)? {
+            return Ok(());
+        }
+        for tree in due {
+            if store.get_step(&mark(&tree))?.is_some() || removal.remove(&tree)? {
+                spare.remove(&tree);
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Package<'_> {
+    /// Whether somebody is likely to edit the package and build it again.
+    fn is_worked_on(&self, built: Option<&Built>) -> bool {
+        let (engine, name) = (self.engine, self.name);
+        if engine.options.discard_steps {
+            return false;
+        }
+        let is_named = engine.named.contains(&name.tested().unwrap_or_else(|| name.clone()));
+        if is_named || engine.named.contains(name) || self.source.application.is_some() {
+            return true;
+        }
+        let differs = |built: &Built| engine.recorded(&built.record.name) != Some(built.record.image);
+        // An update rebuilds everything above the package that was edited.
+        let only_follows = engine.options.update && self.needs.values().any(|need| differs(need));
+        !name.is_test() && (engine.recorded(name).is_none() || built.is_some_and(differs) && !only_follows)
+    }
+
+    /// Marks the trees that it has used, so that only `gc` removes them.
+    pub(super) fn keep_trees(&self) {
+        let store = &self.engine.store;
+        for key in self.used().iter().map(|(tree, _)| mark(tree)) {
+            if matches!(store.get_step(&key), Ok(None)) {
+                // Without the mark, the step may have to run again.
+                let _ = store.put_step(&key, b"");
+            }
+        }
+    }
+}
