@@ -19,7 +19,7 @@ pub mod second_site;
 pub mod second_store;
 pub mod witnesses;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -115,7 +115,9 @@ impl Engine {
         witnesses: &mut [&mut dyn Witness],
         told: &mut dyn FnMut(&Name),
     ) -> Result<Vec<Reproduced>, ReproduceError> {
-        let first = self.build(targets)?;
+        // A pulled image stands without its inputs, but building it again takes them.
+        let inputs = if everything { Vec::new() } else { self.inputs(targets) };
+        let first = self.build(&[targets, &inputs].concat())?;
         let again = |built: &&Arc<Built>| everything || targets.contains(&built.record.name);
         let (again, given): (Vec<_>, Vec<_>) = first.iter().partition(again);
         let names: Vec<Name> = again.iter().map(|built| built.record.name.clone()).collect();
@@ -128,6 +130,17 @@ impl Engine {
             self.note(built, &results)?;
         }
         Ok(results)
+    }
+
+    /// The packages that the definitions of `targets` name.
+    pub fn inputs(&self, targets: &[Name]) -> Vec<Name> {
+        let packages = targets.iter().filter_map(|name| self.tree.packages.get(name));
+        packages
+            .flat_map(|package| package.dependencies())
+            .cloned()
+            .collect::<BTreeSet<_>>()
+            .into_iter()
+            .collect()
     }
 
     /// Lets one witness build, and compares.

@@ -7,7 +7,7 @@ use cairn_core::reference::{Reference, url};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use cairn_fetch::image::document;
-use cairn_fetch::image::registry::{PREFIX, RegistryClient};
+use cairn_fetch::image::registry::{PREFIX, RegistryClient, repositories};
 use cairn_trust::index::{self, Images};
 use cairn_trust::pins;
 
@@ -55,8 +55,9 @@ impl<'a> Documents<'a> {
 
 /// Where the image with this full name may be, in the order in which they are asked.
 pub fn places(from: &Publishers<'_>, name: &str) -> Vec<String> {
-    if cairn_core::platform::cross_package(name).is_some() {
-        return from.mirrors.clone();
+    if let Some(package) = cairn_core::platform::cross_package(name) {
+        let registries = from.mirrors.iter().flat_map(|mirror| repositories(mirror, &package));
+        return from.mirrors.iter().cloned().chain(registries).collect();
     }
     let repository = pins::repository(name);
     let mut places = from.places(repository.rsplitn(3, '/').last().unwrap_or_default());

@@ -17,22 +17,26 @@ pub struct Blobs<'a> {
     pub directory: &'a Directory,
     pub store: &'a Store,
     pub report: &'a dyn Report,
+    /// Without them, layers are read in the store, and never written.
+    pub has_layers: bool,
     /// Blobs that this run has hashed.
     pub checked: BTreeSet<Digest>,
 }
 
-/// An image whose blobs are all in the directory.
+/// An image that is in the directory.
 pub struct Stored {
     pub image: Image,
     pub manifest: Vec<u8>,
     /// Bytes of all its blobs, and of their compressed copies.
     pub size: u64,
     pub packed: u64,
+    has_layers: bool,
 }
 
 impl Stored {
+    /// Those that are in the directory.
     pub fn blobs(&self) -> Vec<Digest> {
-        let layers = self.image.layers.iter().map(|layer| layer.digest);
+        let layers = self.image.layers.iter().filter(|_| self.has_layers).map(|layer| layer.digest);
         layers.chain([self.image.config_digest, self.image.manifest]).collect()
     }
 }
@@ -42,18 +46,31 @@ impl Blobs<'_> {
     pub fn image(&mut self, digest: &Digest, thorough: bool) -> Result<Stored, Error> {
         let manifest = self.document(digest)?;
         let image = image::read(&manifest, &self.document(&image::config_of(&manifest)?)?)?;
+        if !self.has_layers {
+            // `cairn push` does not compress.
+            let size = image.layers.iter().map(|layer| layer.size).sum();
+            return Ok(Stored { image, manifest, size, packed: size, has_layers: false });
+        }
         for layer in &image.layers {
             let (size, packed) = self.sizes(&layer.digest);
             if thorough || size != layer.size || packed == 0 {
                 self.blob(&layer.digest)?;
             }
         }
-        let mut stored = Stored { image, manifest, size: 0, packed: 0 };
+        let mut stored = Stored { image, manifest, size: 0, packed: 0, has_layers: true };
         for (size, packed) in stored.blobs().iter().map(|blob| self.sizes(blob)) {
             stored.size += size;
             stored.packed += packed;
         }
         Ok(stored)
+    }
+
+    /// Opens a layer of an image that [`Blobs::image`] has returned.
+    pub fn layer(&self, digest: &Digest) -> Result<File, Error> {
+        match self.has_layers {
+            true => File::open(self.directory.path(&blob_path(digest))).map_err(Error::Read),
+            false => self.store.open_blob(digest).map_err(|_| Error::Lost(*digest)),
+        }
     }
 
     /// Puts a source into `sources/`, if the store has it; gives whether it is there.

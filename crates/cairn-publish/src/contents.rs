@@ -1,11 +1,12 @@
 //! What is in an image: its files, and the SBOMs among them.
 
+use cairn_core::digest::Digest;
 use cairn_core::image::Image;
 use cairn_core::tar::{Kind, ReadError, Reader, Strictness};
 use std::collections::BTreeMap;
 use std::io::{BufReader, Read};
 
-use crate::directory::{Directory, Error, blob_path};
+use crate::directory::Error;
 
 /// Where packages keep what they say of themselves: `NAME.spdx.json`.
 const SBOMS: &[u8] = b"var/lib/db/sbom/";
@@ -30,12 +31,14 @@ pub struct File {
 }
 
 /// Reads all layers: of several, the topmost that has a path counts.
-pub fn read(directory: &Directory, image: &Image) -> Result<Contents, Error> {
+pub fn read(
+    image: &Image,
+    open: impl Fn(&Digest) -> Result<std::fs::File, Error>,
+) -> Result<Contents, Error> {
     let mut files: BTreeMap<Vec<u8>, (File, Option<Vec<u8>>)> = BTreeMap::new();
     for layer in &image.layers {
         let damaged = |source: ReadError| Error::Layer { layer: layer.digest, source };
-        let layer = std::fs::File::open(directory.path(&blob_path(&layer.digest))).map_err(Error::Read)?;
-        let layer = BufReader::with_capacity(1 << 20, layer);
+        let layer = BufReader::with_capacity(1 << 20, open(&layer.digest)?);
         let mut reader = Reader::new(layer, Strictness::Layer);
         while let Some(entry) = reader.next_entry().map_err(damaged)? {
             let link = match &entry.kind {

@@ -36,11 +36,11 @@ pub struct Selection<'a> {
     pub missing: Vec<Name>,
 }
 
-fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name]) -> Result<Selection<'a>> {
+fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name], accept: Accept) -> Result<Selection<'a>> {
     let built = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
     let mut selection = Selection::default();
     for name in targets {
-        match built.get(name).map(|built| admit(gate, &built.record)) {
+        match built.get(name).map(|built| admit(gate, &built.record, accept)) {
             Some(Ok(outgoing)) => selection.outgoing.push(outgoing),
             Some(Err(why)) => selection.held_back.push((name.clone(), why)),
             None => selection.missing.push(name.clone()),
@@ -49,7 +49,7 @@ fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name]) -> Result<Selec
     Ok(selection)
 }
 
-fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
+fn admit<'a>(gate: &'a Gate, record: &BuildRecord, accept: Accept) -> Result<Outgoing<'a>> {
     let name = &record.name;
     match gate.recorded().get(name) {
         None => Err(Failure::new(Kind::Untrusted, format!("{name} has no line in digests/"))
@@ -60,8 +60,7 @@ fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
                 .suggest(format!("reproduce {name}")))
         }
         Some(_) => {
-            let permit =
-                gate.permit(name, Accept::Unsigned).map_err(|why| why.suggest(format!("verify {name}")))?;
+            let permit = gate.permit(name, accept).map_err(|why| why.suggest(format!("verify {name}")))?;
             Ok(Outgoing { permit, record: record.clone() })
         }
     }
@@ -69,10 +68,15 @@ fn admit<'a>(gate: &'a Gate, record: &BuildRecord) -> Result<Outgoing<'a>> {
 
 impl Selection<'_> {
     /// Which of the packages may leave this machine. Says what is held back, and why.
-    pub fn of<'a>(workspace: &Workspace, gate: &'a Gate, operands: &[String]) -> Result<Selection<'a>> {
+    pub fn of<'a>(
+        workspace: &Workspace,
+        gate: &'a Gate,
+        operands: &[String],
+        accept: Accept,
+    ) -> Result<Selection<'a>> {
         let engine = workspace.engine(&BuildOptions::OFFLINE)?;
-        let selection = select(&engine, gate, &workspace.lookup()?.targets(operands)?)?;
-        if gate.judge().is_err() {
+        let selection = select(&engine, gate, &workspace.lookup()?.targets(operands)?, accept)?;
+        if gate.judge().is_err() && accept != Accept::Unvouched {
             workspace.ui().warn(NO_SIGNERS);
         }
         for (_, why) in &selection.held_back {

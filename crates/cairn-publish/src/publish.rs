@@ -41,6 +41,8 @@ pub struct Publication<'a> {
     pub outgoing: &'a [Outgoing<'a>],
     /// The archives that those images are compiled from.
     pub sources: Vec<Digest>,
+    /// False for a catalogue of images that a registry serves.
+    pub has_layers: bool,
     /// By package: the unreadable bytes that it rests on.
     pub opaque: BTreeMap<Name, Vec<String>>,
     /// `None`: as the last time.
@@ -88,7 +90,9 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         |_| evidence::Update::prepare(&directory, request.gate, &state.place(), &manifests, request.report);
     let evidence = judge.map(prepare).transpose()?;
     let mut site = site::describe(request, state.repository.as_ref())?;
-    site.has_podman_policy = evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
+    // Only a directory serves the votes that podman counts.
+    site.has_podman_policy =
+        request.has_layers && evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
     let run = Run {
         request,
         directory: &directory,
@@ -99,6 +103,7 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
             directory: &directory,
             store: request.store,
             report: request.report,
+            has_layers: request.has_layers,
             checked: BTreeSet::new(),
         },
         index: Vec::new(),
@@ -311,10 +316,10 @@ impl Run<'_> {
     ) -> Result<Metadata, Error> {
         let (request, image) = (self.request, stored.image.manifest);
         let kept = Metadata::read(self.directory, name, &image);
-        let read_layers = kept.is_none() || new.is_some() || request.check_all;
+        let read_layers = kept.is_none() || new.is_some() || request.check_all && request.has_layers;
         let mut metadata = kept.unwrap_or_default();
         if read_layers {
-            let contents = contents::read(self.directory, &stored.image)?;
+            let contents = contents::read(&stored.image, |layer| self.blobs.layer(layer))?;
             metadata.set_contents(&contents);
             if is_latest {
                 catalogue::files(self.directory, &self.site, name, &contents.files)?;

@@ -3,6 +3,7 @@
 use cairn_core::failure::{Failure, Result};
 use cairn_core::reference;
 use cairn_core::url::split_scheme;
+use cairn_fetch::image::registry::UNSIGNED;
 use cairn_trust::policy::Policy;
 
 /// A registry, and a path in it.
@@ -30,6 +31,19 @@ impl Repository {
                 .hint("write it as registry.example.org/team"));
         }
         Ok(Repository { place: place.to_owned(), https: scheme != Some("http") })
+    }
+
+    /// As registries want it. A host such as GitHub keeps the capitals in an owner's name, but its registry does not.
+    pub fn lowercase(self) -> Repository {
+        Repository { place: self.place.to_lowercase(), ..self }
+    }
+
+    /// The name below this one that tells everybody that its images may lack signatures.
+    pub fn unsigned(self) -> Repository {
+        match self.prefix().rsplit('/').nth(1) {
+            Some(UNSIGNED) => self,
+            _ => Repository { place: format!("{}/{UNSIGNED}", self.place), ..self },
+        }
     }
 
     /// The name that a policy signs, where publishing under it moves nothing: earlier releases put images at the

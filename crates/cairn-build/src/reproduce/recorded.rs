@@ -67,7 +67,11 @@ pub fn rebuild(
             differences: Vec::new(),
         })
     });
-    Ok((results.filter(Reproduced::is_equal).collect(), failure))
+    let equal: Vec<_> = results.filter(Reproduced::is_equal).collect();
+    for result in &equal {
+        engine.note(&result.first, std::slice::from_ref(result)).map_err(doing("write to the store"))?;
+    }
+    Ok((equal, failure))
 }
 
 /// Adds builds that have the expected digest to the ledger, and passes every event on.

@@ -4,12 +4,31 @@ use crate::program::Error;
 use crate::skopeo::{Skopeo, reason};
 use cairn_core::digest::Digest;
 use cairn_core::store::{Store, TempDir};
-use cairn_core::url::split_scheme;
+use cairn_core::tree::Name;
+use cairn_core::url::{is_url, split_scheme};
 use std::path::Path;
 use std::time::Duration;
 
 /// In front of the URL of a repository, this makes a place of it for [`super::pull`].
 pub const PREFIX: &str = "registry+";
+
+/// The path below a registry's address for images that need no signatures: `cairn push --unvouched`.
+pub const UNSIGNED: &str = "unsigned";
+
+/// The places where `cairn push` may have put a package's image, if `address` is a registry.
+pub fn repositories(address: &str, name: &Name) -> Vec<String> {
+    // A URL with a login is for a web server.
+    if !is_url(address) || address.contains('@') {
+        return Vec::new();
+    }
+    // `push` writes the name in lower case, as registries demand.
+    let address = address.trim_end_matches('/').to_lowercase();
+    let mut paths = vec![name.to_string(), name.flat()];
+    if address.rsplit('/').next() != Some(UNSIGNED) {
+        paths.push(format!("{UNSIGNED}/{name}"));
+    }
+    paths.iter().map(|path| format!("{PREFIX}{address}/{path}")).collect()
+}
 
 /// What skopeo says about a failure that may pass.
 const TRANSIENT: [&str; 7] =
@@ -78,5 +97,20 @@ fn with_retries<T>(attempt: impl Fn() -> Result<T, Error>) -> Result<T, String> 
             }
             (result, _) => return result,
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_image_is_found_under_every_name_that_push_gives_it() {
+        let name = "core/zlib".parse().expect("a good name");
+        let paths =
+            |address| repositories(address, &name).join(" ").replace("registry+https://a.example/", "");
+        assert_eq!(paths("https://a.example/Ada/"), "ada/core/zlib ada/core-zlib ada/unsigned/core/zlib");
+        assert_eq!(paths("https://a.example/unsigned"), "unsigned/core/zlib unsigned/core-zlib");
+        assert_eq!([paths("/srv/site"), paths("https://ada:secret@a.example")], ["", ""]);
     }
 }

@@ -8,6 +8,7 @@ use crate::repository::Repository;
 use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::reference;
 use cairn_core::text::{decode, redact};
 use cairn_core::tree::{Name, PACKAGE_NAMES};
 use cairn_core::url::is_http;
@@ -24,12 +25,14 @@ pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> R
     // An address for SSH is of no use to visitors.
     let origin = || from_history(request.root, &["config", "remote.origin.url"]).filter(|url| is_http(url));
     team.source = team.source.or_else(origin).map(|url| redact(&url));
+    // A registry has the signatures beside its images, and a directory has them at the top of its host.
+    let url = |one: &Repository| if request.has_layers { one.site() } else { reference::url(&one.text()) };
     let mut roots = judge.into_iter().flat_map(|judge| fingerprints(&judge.trust));
     Ok(Site {
         team,
         branches: Branches::load(request.root)?,
         repository: repository.map(|repository| repository.place.clone()).unwrap_or_default(),
-        url: repository.map(Repository::site).unwrap_or_default(),
+        url: repository.map(url).unwrap_or_default(),
         state: from_history(request.root, &["log", "-1", "--abbrev=12", "--format=%h"]).unwrap_or_default(),
         root: roots.next(),
         later_roots: roots.collect(),

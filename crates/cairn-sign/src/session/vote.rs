@@ -122,7 +122,9 @@ impl Session<'_> {
             } else {
                 Some(name.clone())
             };
-            if fault.is_some() && !others_vouch(gate.verdict(name).status(), has(Origin::Pulled)?) {
+            // A machine's vote makes no image trusted, so it may rest on any download that nobody has rejected.
+            let was_accepted = has(Origin::Pulled)? || self.signer.person.is_machine();
+            if fault.is_some() && !others_vouch(gate.verdict(name).status(), was_accepted) {
                 return Ok(fault);
             }
             self.sound_inputs.insert((gate.platform(), name.clone()));

@@ -12,7 +12,6 @@ use cairn_core::layout;
 use cairn_core::reference::{Reference, url};
 use cairn_core::tree::application::is_tree;
 use cairn_core::tree::{Name, Tree};
-use cairn_core::url::is_url;
 use cairn_fetch::image::registry;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
 use cairn_trust::directory::{Evidence, Trust};
@@ -182,17 +181,12 @@ impl Verifier<'_> {
         })
     }
 
-    /// Where to download an image from. A publisher's address may also be a registry.
+    /// Where to download an image from. Any address may also be a registry.
     pub fn sources(&self, image: &Reference, name: &Name) -> Vec<String> {
-        // A URL with a login is for a web server.
-        let urls = self.publisher_places().iter().filter(|place| is_url(place) && !place.contains('@'));
-        let repositories = match image.host() {
-            Some(_) => vec![url(&image.repository)],
-            None => urls
-                .flat_map(|place| [format!("{place}/{name}"), format!("{place}/{}", name.flat())])
-                .collect(),
+        let registries = match image.host() {
+            Some(_) => vec![format!("{}{}", registry::PREFIX, url(&image.repository))],
+            None => self.places.iter().flat_map(|place| registry::repositories(place, name)).collect(),
         };
-        let registries = repositories.iter().map(|url| format!("{}{url}", registry::PREFIX));
         self.places.iter().cloned().chain(registries).collect()
     }
 

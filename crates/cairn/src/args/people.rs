@@ -292,6 +292,9 @@ pub struct Publish {
     /// Where the directory will be reached: HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc
     #[arg(long, value_name = "HOST[/PATH]")]
     pub repository: Option<String>,
+    /// Write the catalogue without layers or sources, for images that cairn push has sent to --repository
+    #[arg(long, requires = "repository")]
+    pub no_layers: bool,
     #[command(flatten)]
     pub clone: CloneArgs,
 }
@@ -303,6 +306,9 @@ pub struct Push {
     /// Name images GROUP-NAME instead of GROUP/NAME, as Docker Hub needs
     #[arg(long)]
     pub flat: bool,
+    /// Also push images that lack signatures, but below REGISTRY/unsigned. Never one with an objection
+    #[arg(long, conflicts_with = "flat")]
+    pub unvouched: bool,
     #[command(flatten)]
     pub packages: Names,
     #[command(flatten)]

@@ -14,6 +14,7 @@ use cairn_publish::publish::{self, Publication};
 use cairn_publish::receipt::Receipt;
 use cairn_publish::repository::Repository;
 use cairn_trust::destination;
+use cairn_trust::gate::Accept;
 use cairn_workspace::Workspace;
 use cairn_workspace::sources::needed;
 
@@ -31,32 +32,37 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
         publish::team(workspace.root()?, &gate)?;
         confirm_advice(&Advice::read(workspace.store()?, workspace.root()?)?)?;
     }
-    let selection = Selection::of(workspace, &gate, &args.packages.names)?;
+    let selection = Selection::of(workspace, &gate, &args.packages.names, Accept::Unsigned)?;
     // An existing directory is brought up to date even if nothing new goes into it.
     if selection.outgoing.is_empty() && !args.dir.join("blobs").exists() {
         selection.require_all()?;
     }
     let names: Vec<Name> = selection.outgoing.iter().map(|one| one.record().name.clone()).collect();
     let described: Vec<Name> = gate.subjects().iter().map(|subject| subject.name.clone()).collect();
+    let sources = if args.no_layers { Vec::new() } else { needed(workspace.tree()?, &names)? };
     let request = Publication {
         root: workspace.root()?,
         tree: workspace.tree()?,
         store: workspace.store()?,
         gate: &gate,
         outgoing: &selection.outgoing,
-        sources: needed(workspace.tree()?, &names)?.into_iter().map(|(_, hash, _)| *hash).collect(),
+        sources: sources.into_iter().map(|(_, hash, _)| *hash).collect(),
+        has_layers: !args.no_layers,
         opaque: seeds::lines(workspace.tree()?, &described)?,
         repository,
         check_all: args.packages.names.is_empty(),
         report: &output,
     };
     let summary = publish::run(&args.dir, &request)?;
-    if let Ok(judge) = gate.judge() {
+    // Nobody pulls from a catalogue alone, so it is not one of the places that `status` watches.
+    if let (Ok(judge), false) = (gate.judge(), args.no_layers) {
         Receipt::write(workspace.store()?, request.root, &gate, &args.dir, summary.is_complete)?;
         warn_of_address(&summary.repository, &judge.trust.policy.repository, output);
         workspace.warn_of_expiry(&gate);
     }
-    mention_indexes(&summary, output);
+    if !args.no_layers {
+        mention_indexes(&summary, output);
+    }
     let dir = args.dir.display();
     output.note(&format!("{dir}: {}, {} to fetch", count(summary.images, "image"), size(summary.packed)));
     if summary.absent_sources > 0 {

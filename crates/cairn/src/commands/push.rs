@@ -10,11 +10,15 @@ use cairn_publish::receipt::{Receipt, Route};
 use cairn_publish::repository::Repository;
 use cairn_trust::destination;
 use cairn_trust::directory::Evidence;
+use cairn_trust::gate::Accept;
 use cairn_workspace::Workspace;
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
-    let registry = Repository::parse(&args.registry)?;
+    let registry = Repository::parse(&args.registry)?.lowercase();
+    if args.unvouched {
+        return push_unvouched(workspace, &registry.unsigned(), args, output);
+    }
     let (mut gate, store) = (workspace.gate()?, workspace.store()?);
     let published = registry.evidence(store);
     if let Ok(bundle) = &published {
@@ -24,7 +28,7 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
             confirm_lockout(&why, output)?;
         }
     }
-    let selection = Selection::of(workspace, &gate, &args.packages.names)?;
+    let selection = Selection::of(workspace, &gate, &args.packages.names, Accept::Unsigned)?;
     // Without names, whatever passes the gate is pushed, provided that something does.
     let needs_all = !args.packages.names.is_empty() || selection.outgoing.is_empty();
     let conclude = |is_complete: bool| {
@@ -55,6 +59,16 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
     conclude(!selection.missing.iter().any(|name| gate.verdict(name).is_trusted()))?;
     workspace.warn_of_expiry(&gate);
     Ok(())
+}
+
+/// No signatures go with these images, so nothing here passes for a release of the team.
+fn push_unvouched(workspace: &Workspace, registry: &Repository, args: &Push, output: Output) -> Result<()> {
+    let gate = workspace.gate()?;
+    let selection = Selection::of(workspace, &gate, &args.packages.names, Accept::Unvouched)?;
+    if !args.packages.names.is_empty() || selection.outgoing.is_empty() {
+        selection.require_all()?;
+    }
+    push_images(registry, workspace.store()?, &selection, args, output)
 }
 
 fn push_images(

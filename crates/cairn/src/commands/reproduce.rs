@@ -43,6 +43,10 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
         all: args.all,
         quiet: output.quiet || output.json,
     };
+    // `--once` takes no step from the store, so it has no use for those that it leaves.
+    if !args.packages.names.is_empty() && !args.once {
+        engine.named.extend(targets.iter().cloned());
+    }
     workspace.warn_of_untracked_files();
     require_engines(&witnesses)?;
     workspace.fetch(&engine, &targets, args.engine_args.offline)?;
@@ -62,6 +66,9 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     };
     if targets.is_empty() {
         return differs.map_or(Ok(()), Err);
+    }
+    if !args.all {
+        provide_inputs(workspace, &engine, &targets, args, output)?;
     }
     require_support(&engine, &witnesses, &targets)?;
     // Not only what was built: a pulled image is known by all the definitions below it.
@@ -103,6 +110,26 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     Err(Failure::new(Kind::Differs, format!("not reproducible: {}", names.join(", ")))
         .hint("the lines above show the file, the bytes and the likely cause")
         .hint(next_step))
+}
+
+/// Prepares to build the inputs that a pulled image came without, and says how to save that time.
+fn provide_inputs(
+    workspace: &Workspace,
+    engine: &Engine,
+    targets: &[Name],
+    args: &Reproduce,
+    output: Output,
+) -> Result<()> {
+    let inputs = engine.inputs(targets);
+    let finished = engine.finished_all(&inputs)?;
+    let missing: Vec<&str> =
+        inputs.iter().filter(|name| !finished.contains_key(name)).map(Name::as_str).collect();
+    if missing.is_empty() {
+        return Ok(());
+    }
+    let pull = workspace.scope().render(&Hint::Command(format!("pull --from URL {}", missing.join(" "))));
+    output.note(&format!("The store lacks some inputs, which are built first. To save that time: {pull}"));
+    workspace.fetch(engine, &inputs, args.engine_args.offline)
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.
