@@ -1,5 +1,6 @@
-# For GitLab (.gitlab-ci.yml): rebuilds what changed under other conditions, signs as a machine, and proposes fixes.
-# docs/guides/ci.md explains the settings, ci/job does the work. A runner of your own needs `privileged = true`.
+# For GitLab (.gitlab-ci.yml): rebuilds what changed, signs as a machine, and proposes fixes.
+# docs/guides/ci.md explains the settings, ci/job does the work. It needs a runner of your own, with `privileged = true`
+# and a volume at /var/lib/cairn.
 default:
   image: debian:trixie
   before_script:
@@ -15,15 +16,10 @@ default:
     - git checkout --quiet "$CI_COMMIT_SHA"
     # CAIRN_PUSH_TOKEN: a project access token that may write to the repository.
     - export CAIRN_REMOTE="https://cairn:$CAIRN_PUSH_TOKEN@$CI_SERVER_HOST/$CI_PROJECT_PATH.git"
-  cache:
-    key: cairn-$CI_JOB_NAME
-    when: always
-    paths: [out/store]
 
 variables:
-  CAIRN_HOME: $CI_PROJECT_DIR/out/store # GitLab caches only below the project
-  CAIRN_HOURS: "2.5" # GitLab's runners stop a job after three
-  GIT_STRATEGY: none # the tree is cloned beside the store, so that a commit cannot put files into it
+  CAIRN_HOME: /var/lib/cairn
+  GIT_STRATEGY: none # the tree is cloned beside the release, so that a commit cannot put files into it
 
 reproduce:
   timeout: 6h

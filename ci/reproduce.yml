@@ -1,5 +1,5 @@
-# For GitHub (.github/workflows/) and Forgejo (.forgejo/workflows/): rebuilds what changed, under other
-# conditions, and signs as a machine. docs/guides/ci.md explains the settings, ci/job does the work.
+# For a runner of your own, which keeps its store, on Forgejo (.forgejo/workflows/) or GitHub (.github/workflows/):
+# rebuilds what changed, signs as a machine, and proposes fixes. docs/guides/ci.md explains the settings, ci/job does the work.
 # cairn and the scripts come from a release with a known hash, never from the commit that is being checked.
 name: reproduce
 on:
@@ -25,8 +25,7 @@ env:
 
 jobs:
   reproduce:
-    # A runner of your own keeps its store; one of the host's begins with what the last job saved.
-    runs-on: ${{ vars.CAIRN_RUNNER || 'ubuntu-latest' }}
+    runs-on: ${{ vars.CAIRN_RUNNER || 'self-hosted' }}
     timeout-minutes: 355
     steps:
       - name: Get the tree
@@ -44,37 +43,23 @@ jobs:
           echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
           tar -xzf cairn.tar.gz
           ./share/cairn/ci/tools
-      - name: Get what the last job finished
-        if: vars.CAIRN_RUNNER == ''
-        uses: actions/cache/restore@v4
-        with:
-          path: ${{ env.CAIRN_HOME }}
-          key: cairn-${{ github.run_id }}
-          restore-keys: cairn-
       - name: Build, reproduce and sign
         env:
           CAIRN_PERSON: ${{ vars.CAIRN_PERSON }}
           CAIRN_SSH_KEY: ${{ secrets.CAIRN_SSH_KEY }}
           CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
-        run: $RUNNER_TEMP/share/cairn/ci/job
+        run: |
+          "$RUNNER_TEMP/share/cairn/ci/job"
       - name: Drop what no package needs
-        if: vars.CAIRN_RUNNER == '' && !cancelled()
-        run: $RUNNER_TEMP/bin/cairn gc
-      - name: Keep what is finished
-        if: vars.CAIRN_RUNNER == '' && !cancelled()
-        uses: actions/cache/save@v4
-        with:
-          path: ${{ env.CAIRN_HOME }}
-          key: cairn-${{ github.run_id }}
+        if: ${{ !cancelled() }}
+        run: |
+          "$RUNNER_TEMP/bin/cairn" gc
 
   update:
+    # Debian's indexes come through apt, so this needs a runner with Debian.
     if: github.event_name != 'push'
-    runs-on: ${{ vars.CAIRN_RUNNER || 'ubuntu-latest' }}
+    runs-on: ${{ vars.CAIRN_RUNNER || 'self-hosted' }}
     timeout-minutes: 355
-    # Debian's indexes come through Debian's apt. Builds need namespaces, and a store outside the container's disk.
-    container:
-      image: ${{ !vars.CAIRN_RUNNER && 'debian:trixie' || '' }}
-      options: --privileged --volume /var/lib/cairn
     steps:
       - name: Get the tree
         env:
@@ -93,23 +78,12 @@ jobs:
           echo "$CAIRN_RELEASE_SHA256  cairn.tar.gz" | sha256sum --check --strict
           tar -xzf cairn.tar.gz
           ./share/cairn/ci/tools
-      - name: Get what the last job finished
-        if: vars.CAIRN_RUNNER == ''
-        uses: actions/cache/restore@v4
-        with:
-          path: ${{ env.CAIRN_HOME }}
-          key: update-${{ github.run_id }}
-          restore-keys: update-
       - name: Build, test and commit published fixes
         env:
           CAIRN_REMOTE: ${{ github.server_url }}/${{ github.repository }}
-        run: $RUNNER_TEMP/share/cairn/ci/job update
+        run: |
+          "$RUNNER_TEMP/share/cairn/ci/job" update
       - name: Drop what no package or unfinished update needs
-        if: vars.CAIRN_RUNNER == '' && !cancelled()
-        run: $RUNNER_TEMP/bin/cairn gc --keep-days 2
-      - name: Keep what is finished
-        if: vars.CAIRN_RUNNER == '' && !cancelled()
-        uses: actions/cache/save@v4
-        with:
-          path: ${{ env.CAIRN_HOME }}
-          key: update-${{ github.run_id }}
+        if: ${{ !cancelled() }}
+        run: |
+          "$RUNNER_TEMP/bin/cairn" gc --keep-days 2
