@@ -49,6 +49,12 @@ class Command(InDirectory):
         result = compile_and_run(self.output)
         self.assertEqual((result.returncode, result.stderr), (1, "\nraised P.E : why\n"))
 
+    def test_an_exception_without_a_message_names_its_line(self) -> None:
+        for name, report in ("E", "P.E : p.adb:2"), ("Program_Error", "PROGRAM_ERROR : p.adb:2 explicit raise"):
+            program = f"procedure P is E : exception; begin\nraise {name}; end P;"
+            self.assert_succeeded(self.translate({"p.adb": program}, "--main", "p"))
+            self.assertEqual(compile_and_run(self.output).stderr, f"\nraised {report}\n")
+
     def test_a_file_saved_on_windows_is_read(self) -> None:
         self.assert_succeeded(self.translate({"p.adb": "\ufeffprocedure P is\r\nbegin\r\n\tnull;\r\nend P;\r\n"}, "p"))
 
@@ -87,7 +93,73 @@ class Command(InDirectory):
         self.assertEqual(compile_and_run(self.output).returncode, 6)
 
     def test_bodies_that_call_each_other_during_elaboration_are_refused(self) -> None:
-        self.assertEqual(self.cycle("B.Get", "A.Get").stderr, "ac: no order of elaboration is safe for b, a\n")
+        message = f"{self.work}/b.ads:1:1: not supported: cycle in the elaboration of b, a\n"
+        self.assertEqual(self.cycle("B.Get", "A.Get").stderr, message)
+
+    def status(self, files: dict[str, str]) -> int:
+        self.assert_succeeded(self.translate(files, "--main", "p"))
+        return compile_and_run(self.output).returncode
+
+    def test_a_call_through_an_access_value_waits_for_the_body_that_it_reaches(self) -> None:
+        files = {
+            "p.adb": "with A; function P return Integer is (A.Result);",
+            "a.ads": """package A is
+               function Get return Integer; function Result return Integer;
+               type Getter is access function return Integer; type Other is access function return Integer;
+               Hook : Getter := Get'Access;
+            end A;""",
+            "b.ads": "package B is Copy : Integer; procedure Need_Body; end B;",
+            "a.adb": """with B; package body A is V : Integer := Integer'Value ("5");
+               function Get return Integer is (V); function Result return Integer is (B.Copy); end A;""",
+        }
+        through = "function Through (F : access function return Integer) return Integer is (F.all);"
+        for call in "A.Hook.all", "A.Other (A.Hook).all", "Through (A.Hook)":
+            with self.subTest(call):
+                files["b.adb"] = f"""with A; package body B is {through}
+                   procedure Need_Body is null; begin Copy := {call}; end B;"""
+                self.assertEqual(self.status(files), 5)
+
+    def test_elaboration_pragmas_put_a_body_before_its_users(self) -> None:
+        """A's body names B, so B would come first. Nothing but the pragma says that B needs what that body does."""
+        for context, aspect, pragma in [
+            ("pragma Elaborate (A);", "", ""),
+            ("with Middle; pragma Elaborate_All (Middle);", "", ""),
+            ("", "with Elaborate_Body", ""),
+            ("", "", "pragma Elaborate_Body;"),
+        ]:
+            files = {
+                "p.adb": "with A, B; function P return Integer is (B.Get);",
+                "a.ads": f"package A {aspect} is {pragma} V : Integer := 1; procedure Need_Body; end A;",
+                "a.adb": "with B; package body A is procedure Need_Body is null; begin V := 5; end A;",
+                "middle.ads": "with A; package Middle is end Middle;",
+                "b.ads": "package B is function Get return Integer; end B;",
+                "b.adb": f"with A; {context} package body B is C : Integer := A.V;"
+                "function Get return Integer is (C); end B;",
+            }
+            with self.subTest(context + aspect + pragma):
+                self.assertEqual(self.status(files), 5)
+
+    def test_a_use_clause_does_not_replace_the_operators_of_standard(self) -> None:
+        """RM 8.4(10). GNAT calls these ambiguous, so they cannot be among the programs."""
+        program = """function P return Integer is
+           package Odd is
+              function "+" (A, B : Integer) return Integer is (0);
+              function "&" (A, B : String) return String is ("");
+           end Odd;
+           use Odd;
+           function Sum (A, B : Integer) return Integer renames "+";
+           S : String := "ab" & "c";
+           N : Integer := S'Length;
+        begin return Sum (N + 1, "+" (N, 2)); end P;"""
+        self.assertEqual(self.status({"p.adb": program}), 9)
+
+    def test_a_private_child_sees_the_full_types_of_its_parent(self) -> None:
+        files = {
+            "q.ads": "package Q is type T is private; private type T is range 0 .. 9; end Q;",
+            "q-c.ads": "private package Q.C is X : T := 1 + 2; end Q.C;",
+        }
+        self.assert_succeeded(self.translate(files, "q.c"))
+        self.assertIn("q__c__x = 3;", (self.output / "q-c.c").read_text())
 
     def test_an_output_directory_that_cannot_be_made_is_reported(self) -> None:
         result = self.translate({"p.adb": NOTHING, "out": ""}, "p")

@@ -5,6 +5,14 @@ import re
 from support import AC, InDirectory
 
 CONVERSION = "function F is new Ada.Unchecked_Conversion"
+PACKED = "type T is array (1 .. 8) of Boolean with Pack; X : T;"
+OWN_EQUALITY = 'package Q is type R is null record; function "=" (A, B : R) return Boolean is (False); end Q;'
+OVERFLOW = "pragma Unsuppress (Overflow_Check); V : Integer := Integer'First;"
+
+
+def instance(declarations: str, actual: str = "Integer", formals: str = "") -> str:
+    return f"generic type T is private; {formals} package G is {declarations} end G; package I is new G ({actual});"
+
 
 # The construct, and declarations that contain it.
 UNSUPPORTED = {
@@ -45,8 +53,7 @@ UNSUPPORTED = {
         ' private C : constant Integer := Integer\'Value ("1"); end Q;'
     ),
     "equality of components whose record type declares its own": (
-        'package Q is type R is null record; function "=" (A, B : R) return Boolean is (False); end Q;'
-        "X : array (1 .. 2) of Q.R; B : Boolean := X = X;"
+        OWN_EQUALITY + "X : array (1 .. 2) of Q.R; B : Boolean := X = X;"
     ),
     "formal derived type": "generic type T is new Integer; package G is end G; package I is new G (Integer);",
     "private subprogram that overrides a visible one": (
@@ -80,6 +87,79 @@ UNSUPPORTED = {
         "type S is access all String; type T is access all String (1 .. 2); X : T; Y : S := S (X);"
     ),
     "object of type t, which is not complete": "type T; X : T;",
+    "replacement character": "X : Integer := 16:FF:;",
+    "digits or delta constraint": "subtype S is Float digits 3;",
+    "component or slice of a concatenation of literals": """X : Character := "&" ("ab", "c") (1);""",
+    "operator whose operands all need a type from the context": "B : Boolean := new Integer = null;",
+    "attribute Range of a name that contains a call": """function F return String is ("a"); X : String (F'Range);""",
+    "renaming of a dereferenced subprogram": "A : access procedure; procedure F renames A.all;",
+    "formal package with a box": (
+        "generic type T is private; package G is end G; package I is new G (Integer);"
+        "generic with package F is new G (<>); package H is end H; package J is new H (I);"
+    ),
+    "formal type whose discriminants have other names than its actual's": (
+        "type R (A : Boolean) is null record;"
+        "generic type T (B : Boolean) is private; package G is end G; package I is new G (R);"
+    ),
+    "call of f that depends on telling a formal type from its actual": (
+        "function F (X : Integer) return Boolean is (True);"
+        + instance("function F (X : T) return Boolean is (False); B : Boolean := F (1);")
+    ),
+    'call of "+" that depends on telling a formal type from its actual': (
+        'function "+" (A, B : Integer) return Integer is (0);'
+        "generic type T is range <>; package G is X : T := T'First + 1; end G; package I is new G (Integer);"
+    ),
+    'call of "<" that depends on telling a formal type from its actual': instance(
+        "N : Integer := 1; B : Boolean := N < 2;", 'Integer, ">"', 'with function "<" (A, B : T) return Boolean;'
+    ),
+    "equality of a formal type whose actual record type declares its own": (
+        OWN_EQUALITY + instance("X : T; B : Boolean := X = X;", "Q.R")
+    ),
+    "type derived from a formal type whose actual has primitive subprograms": (
+        OWN_EQUALITY + instance("type D is new T;", "Q.R")
+    ),
+    "expression that is ambiguous with the actual types of an instance": instance(
+        "function F return T is (V); function F return Integer is (1); B : Boolean := F > 0;",
+        "Long_Integer, 1",
+        "V : T;",
+    ),
+    "pragma Unsuppress of anything but Overflow_Check": "pragma Unsuppress (Range_Check);",
+    "overflow check of abs": OVERFLOW + "X : Integer := abs V;",
+    "overflow check of /": OVERFLOW + "X : Integer := V / (-1);",
+    "overflow check of **": OVERFLOW + "X : Integer := V ** 2;",
+    "policy that turns assertions on": "pragma Assertion_Policy (Pre => Check);",
+    "alignment above 16, or of a type whose size is not static": "X : Integer with Alignment => 64;",
+    "array of components with an alignment clause": (
+        "type T is mod 256 with Alignment => 4; X : array (1 .. 2) of T;"
+    ),
+    "volatile object that is not scalar, or has an address clause": "X : String (1 .. 2) with Volatile;",
+    "aspect volatile": "type R is record A : Integer; pragma Volatile (A); end record;",
+    "dependence on the layout of a type with aspect pack": PACKED + "N : Integer := X'Size;",
+    "dependence on the layout of a type with aspect size": (
+        "type T is range 0 .. 255 with Size => 8; X : T with Export;"
+    ),
+    "dependence on the layout of a type with aspect component_size": (
+        "type T is array (1 .. 2) of Boolean with Component_Size => 4; N : Integer := T'Component_Size;"
+    ),
+    "dependence on the layout of a type with aspect unchecked_union": (
+        "type R (B : Boolean := True) is null record with Unchecked_Union; X : R with Import;"
+    ),
+}
+# Other forms of the constructs above.
+VARIATIONS = {
+    "fixed point type": ["X : Duration;"],
+    "replacement character": ["X : String := %a%;", "X : String := (1 ! 2 => 'a');"],
+    "dependence on the layout of a type with aspect pack": [
+        PACKED + "N : Integer := T'Size;",
+        PACKED + "Y : Character with Import, Address => X'Address;",
+        PACKED + "C : Character; Y : T with Import, Address => C'Address;",
+        PACKED + f"{CONVERSION} (T, Character); Y : Character := F (X);",
+        PACKED + f"type A is access T; type B is access Character; {CONVERSION} (A, B); Y : B := F (null);",
+        PACKED + "function F (A : T) return Integer with Import, Convention => C; Y : Integer := F (X);",
+        PACKED + "function F (A : System.Address) return Integer with Import, Convention => C;"
+        "Y : Integer := F (X'Address);",
+        PACKED + "type R is record A : T; end record; Y : R with Export;",
+    ],
 }
 UNSUPPORTED_UNITS = {
     "limited with clause": {"p.ads": "limited with Q; package P is end P;"},
@@ -87,6 +167,11 @@ UNSUPPORTED_UNITS = {
         "p.ads": "with G.C; package P is end P;",
         "g.ads": "generic package G is end G;",
         "g-c.ads": "generic package G.C is end G.C;",
+    },
+    "cycle in the elaboration of q, p": {
+        "p.ads": "with Q; pragma Elaborate (Q); package P is end P;",
+        "q.ads": "package Q is pragma Elaborate_Body; end Q;",
+        "q.adb": "with P; package body Q is end Q;",
     },
     "code nested this deeply": {"p.ads": f"package P is X : Integer := {'(' * 5000}1{')' * 5000}; end P;"},
 }
@@ -107,10 +192,10 @@ INVALID = {
 
 class Refusals(InDirectory):
     def test_each_refusal_names_its_line_and_construct_and_writes_nothing(self) -> None:
-        cases = {f"not supported: {name}": text for name, text in UNSUPPORTED.items()} | INVALID
-        for message, text in cases.items():
-            with self.subTest(message):
-                source = f"with Ada.Unchecked_Conversion; procedure P is\n{text} begin null; end P;"
+        refused = [*UNSUPPORTED.items(), *((name, text) for name, texts in VARIATIONS.items() for text in texts)]
+        for message, text in [*((f"not supported: {name}", text) for name, text in refused), *INVALID.items()]:
+            with self.subTest(message, text=text):
+                source = f"with Ada.Unchecked_Conversion, System; procedure P is\n{text} begin null; end P;"
                 result = self.translate({"p.adb": source}, "p")
                 self.assertRegex(result.stderr, rf"p\.adb:2:\d+: {re.escape(message)}")
                 self.assertEqual(result.returncode, 1)
@@ -119,7 +204,7 @@ class Refusals(InDirectory):
     def test_whole_units_are_refused_too(self) -> None:
         for message, files in UNSUPPORTED_UNITS.items():
             with self.subTest(message):
-                self.assertIn(f"not supported: {message}", self.translate(files, "p").stderr)
+                self.assertIn(f"not supported: {message}", self.translate(files, "--bind", "p").stderr)
 
     def test_every_unsupported_construct_has_a_case(self) -> None:
         texts = [path.read_text(encoding="utf-8") for path in AC.rglob("*.py")]

@@ -179,6 +179,15 @@ class Value(Expression):
     operand: Expression
 
 
+def has_call(tree: object) -> bool:
+    """Whether it could be noticed if an expression were evaluated twice, or not at all."""
+    if isinstance(tree, Call | Allocator | Sequence):
+        return True
+    if isinstance(tree, Expression | Range | dict):
+        tree = list((tree if isinstance(tree, dict) else vars(tree)).values())
+    return isinstance(tree, list | tuple) and any(map(has_call, tree))
+
+
 # Statements. Declarations are elaborated in order (RM 3.11), so they are statements too.
 
 

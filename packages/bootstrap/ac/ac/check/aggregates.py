@@ -15,13 +15,14 @@ from ac.parse import syntax
 
 def string(scope: Scope, text: str) -> Meaning:
     def accepts(type: Type) -> bool:
-        return (
-            scope.kind(type) is Kind.ARRAY
-            and len(type.structure.indexes) == 1
-            and type.component.type.structure.is_character
-        )
+        if scope.kind(type) is not Kind.ARRAY or len(type.structure.indexes) > 1:
+            return False
+        component = type.component.type.structure
+        return component.is_character or any(each[0] == "'" for each in component.literals)
 
     def build(expected: Subtype) -> ir.Expression:
+        if not expected.type.component.type.structure.is_character:  # Such as `type Roman is ('I', 'V', 'X')`.
+            return array(scope, syntax.String(text), expected, 0, [])
         bounds = static.range_of_length(lower_bound(expected, 0), len(text))
         return ir.String(Subtype("", expected.type, [bounds]), text)
 
@@ -37,12 +38,18 @@ def aggregate(scope: Scope, tree: syntax.Aggregate) -> Meaning:
     """Its contents play no part in finding its type (RM 4.3(3))."""
 
     def build(expected: Subtype) -> ir.Expression:
-        return array(scope, tree, expected, 0) if expected.type.kind is Kind.ARRAY else record(scope, tree, expected)
+        if expected.type.kind is Kind.RECORD:
+            return record(scope, tree, expected)
+        setup: list[ir.Statement] = []
+        return expressions.sequence(setup, array(scope, tree, expected, 0, setup))
 
     return contextual(lambda type: scope.kind(type) in (Kind.ARRAY, Kind.RECORD), build)
 
 
-def array(scope: Scope, tree: syntax.Expression, expected: Subtype, dimension: int) -> ir.ArrayAggregate:
+def array(
+    scope: Scope, tree: syntax.Expression, expected: Subtype, dimension: int, setup: list[ir.Statement]
+) -> ir.ArrayAggregate:
+    """Adds to `setup` what evaluates the choices, once each: `(1 .. 9 => (F => 0))` calls F once (RM 4.3.3(22))."""
     if isinstance(tree, syntax.String):  # A row of a two-dimensional array of characters.
         tree = syntax.Aggregate([syntax.Association([], syntax.Character(each)) for each in tree.value])
     if not isinstance(tree, syntax.Aggregate):
@@ -51,8 +58,13 @@ def array(scope: Scope, tree: syntax.Expression, expected: Subtype, dimension: i
 
     def element(value: syntax.Expression) -> ir.Expression:
         if dimension + 1 < len(indexes):
-            return array(scope, value, expected, dimension + 1)
+            return array(scope, value, expected, dimension + 1, setup)
         return expressions.resolve(scope, value, expected.type.component)
+
+    def once(bound: ir.Expression) -> ir.Expression:
+        declared, value = expressions.evaluated_once(bound) if ir.has_call(bound) else ([], bound)
+        setup.extend(declared)
+        return value
 
     result = ir.ArrayAggregate(expected.type.base, None)
     for each in tree.associations:
@@ -63,8 +75,9 @@ def array(scope: Scope, tree: syntax.Expression, expected: Subtype, dimension: i
         if choices.is_others(each.choices):
             result.has_others, result.others = True, value
         else:
-            parts = [part for choice in each.choices for part in choices.ranges(scope, indexes[dimension], choice)]
-            result.named += [(part, value) for part in parts]
+            for part in [part for choice in each.choices for part in choices.ranges(scope, indexes[dimension], choice)]:
+                low = once(part.low)
+                result.named.append((ir.Range(low, low if part.high is part.low else once(part.high)), value))
     if result.has_others:
         result.range = expected.ranges[dimension] if expected.ranges else None
     elif result.named:

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from ac import ir
-from ac.check import calls, choices, expressions, library, names, static, subtypes
+from ac.check import calls, choices, expressions, library, names, representation, static, subtypes
 from ac.check.meanings import Meanings, any_fits, choose, choose_kind, contextual, typed
 from ac.errors import CompileError, unsupported
-from ac.model import standard
+from ac.model import layout, standard
 from ac.model.entities import (
     DISCRETE_KINDS,
     INTEGER_KINDS,
@@ -139,7 +139,7 @@ def of_object(name: str, value: ir.Expression) -> ir.Expression:
     if name == "valid":
         setup, operand = expressions.evaluated_once(value)
         return expressions.sequence(setup, choices.belongs(operand, value.subtype))
-    if name == "size" and value.subtype.type.kind not in SCALAR_KINDS:
+    if name == "size" and value.subtype.type.kind not in SCALAR_KINDS and not value.subtype.type.structure.unmet:
         return in_bits(value)
     return of_subtype("object_size" if name == "size" else name, value.subtype)
 
@@ -148,10 +148,13 @@ def of_subtype(name: str, subtype: Subtype) -> ir.Expression:
     structure = subtype.type.structure
     if name in ("size", "value_size") and structure.kind in DISCRETE_KINDS:
         return static.universal(subtype.size or bits_needed(*subtype.range.static or (structure.low, structure.high)))
+    if name in representation.SIZES and structure.unmet:
+        layout.expose(subtype.type)
     if name in ("size", "value_size", "object_size"):
         return static.universal(structure.bits) if structure.kind in SCALAR_KINDS else in_bits(subtype)
     if name == "component_size":
-        return of_subtype("object_size", subtype.type.component)
+        component = subtype.type.component
+        return static.universal(component.type.structure.bits) if component.type.structure.bits else in_bits(component)
     if name == "modulus":
         return static.universal(structure.high + 1)
     if name == "digits":

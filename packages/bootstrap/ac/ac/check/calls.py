@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ac import ir
-from ac.check import expressions, names, operators, static
+from ac.check import expressions, formals, names, operators, static
 from ac.check.meanings import Meaning, Meanings, any_fits, build_alone, choose
 from ac.errors import unsupported
 from ac.model.entities import Subprogram
@@ -55,6 +55,7 @@ def call(scope: Scope, subprogram: Subprogram, given: Arguments, through: Meanin
             values.append(value)
         if through:
             return ir.Call(subprogram.result or NO_VALUE, subprogram, values, build_alone(through))
+        formals.confirm_call(scope, subprogram, values)
         return invoke(subprogram, values)
 
     return [Meaning((subprogram.result or NO_VALUE).type, build)]

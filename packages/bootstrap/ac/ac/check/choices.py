@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from ac import ir
 from ac.check import expressions, operators, static, subtypes
-from ac.check.meanings import UNIVERSAL, any_fits, choose, choose_kind, common_types, typed
+from ac.check.meanings import UNIVERSAL, Meanings, any_fits, choose, choose_kind, common_types, typed
 from ac.model.entities import SCALAR_KINDS, Intervals, Kind, Object, Subtype
 from ac.model.scopes import Scope
 from ac.model.standard import BOOLEAN, TRUE
@@ -18,18 +18,21 @@ def membership(scope: Scope, tree: syntax.Membership) -> ir.Expression:
 
 
 def tested(scope: Scope, tree: syntax.Membership) -> ir.Expression:
-    """If the operand is overloaded or a literal, the first choice decides its type."""
-    meanings, first = expressions.interpret(scope, tree.operand), tree.choices[0]
+    """If the operand is overloaded or a literal, the choices decide its type."""
+    meanings = expressions.interpret(scope, tree.operand)
     if len(meanings) == 1 and meanings[0].type and meanings[0].type not in UNIVERSAL:
         return choose_kind(scope, meanings)
-    if isinstance(first, syntax.Range):
-        bounds = [expressions.interpret(scope, each) for each in (first.low, first.high)]
-    elif subtypes.is_range(scope, first):
-        return choose(scope, meanings, subtypes.discrete(scope, first).type.base)
-    else:
-        bounds = [expressions.interpret(scope, first)]
-    types = common_types(scope, [meanings, *bounds])
+    types = common_types(scope, [meanings, *(each for choice in tree.choices for each in operands(scope, choice))])
     return choose(scope, meanings, types[0].base) if len(types) == 1 else choose_kind(scope, meanings)
+
+
+def operands(scope: Scope, choice: syntax.Expression) -> list[Meanings]:
+    """What decides the type of a choice: two bounds, a subtype, or a value."""
+    if isinstance(choice, syntax.Range):
+        return [expressions.interpret(scope, each) for each in (choice.low, choice.high)]
+    if subtypes.is_range(scope, choice):
+        return [[typed(unknown(subtypes.discrete(scope, choice)))]]
+    return [expressions.interpret(scope, choice)]
 
 
 def test_any(scope: Scope, operand: ir.Expression, choices: list[syntax.Expression]) -> ir.Expression:

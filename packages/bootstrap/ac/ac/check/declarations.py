@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from ac import ir
 from ac.check import expressions, generics, library, names, representation, statements, subprograms, subtypes, types
+from ac.check.meanings import choose
 from ac.errors import CompileError, Position, report
 from ac.model.entities import NUMERIC_KINDS, ExceptionName, Generic, Kind, Object, Package, Subtype
 from ac.model.scopes import Scope, serials
@@ -71,7 +72,10 @@ def declaration(scope: Scope, tree: syntax.Item) -> None:
         case syntax.Renaming(name=name, mark=None):
             scope.declare(names.entity(scope, tree.renamed), simple(name))
         case syntax.Renaming(name=name, mark=syntax.Expression() as mark):
-            rename(scope, name, expressions.resolve(scope, tree.renamed, subtypes.indication(scope, mark)))
+            meanings = expressions.interpret(scope, tree.renamed)
+            if isinstance(mark, syntax.Access):  # The object must be of an anonymous type, too (RM 8.5.1(3)).
+                meanings = [each for each in meanings if each.type and not each.type.name]
+            rename(scope, name, choose(scope, meanings, subtypes.indication(scope, mark)))
         case syntax.Stub():
             library.subunit(scope, tree)
         case syntax.Use():
@@ -177,11 +181,12 @@ def continue_in(outer: Scope, inner: Scope, name: str) -> Scope:
 
 def package_specification(package: Package, tree: syntax.Package) -> None:
     scope = package.scope
+    representation.aspects(scope, package, tree.aspects)
     scope.in_visible_part = scope.in_specification = True
     declarative_part(scope, tree.visible)
     scope.in_visible_part = False
     # The private part of a child unit sees those of its ancestors (RM 8.2(4)).
-    scope.private_parts |= {each.owner for each, _ in scope.outward() if isinstance(each.owner, Package)}
+    scope.private_parts |= scope.enclosing_packages()
     declarative_part(scope, tree.private)
     package.end = next(serials)
 

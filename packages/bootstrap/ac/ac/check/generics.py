@@ -6,11 +6,12 @@ parameter declared as a name for its actual. A generic unit that has no instance
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import cache
 
 from ac.check import declarations, expressions, names, representation, subprograms, subtypes
 from ac.errors import CompileError, unsupported
-from ac.model.entities import Generic, Package, Subprogram
+from ac.model.entities import Generic, Kind, Package, Subprogram, Subtype
 from ac.model.scopes import OPERATOR_SYMBOLS, Scope, serials
 from ac.parse import syntax
 
@@ -121,8 +122,10 @@ def bind(outer: Scope, inner: Scope, generic: Generic, associations: list[syntax
             case syntax.Type(definition=syntax.Derived()):
                 raise unsupported("formal derived type")
             case syntax.Type(name=name):
-                inner.declare(subtypes.mark(outer, required(name, actual(name))), name)
+                bind_type(inner, formal, subtypes.mark(outer, required(name, actual(name))))
             case syntax.Instance(name=name):
+                if any(isinstance(each.value, syntax.Box) for each in formal.actuals):
+                    raise unsupported("formal package with a box")
                 inner.declare(names.entity(outer, required(name, actual(name))), name)
             case _:
                 declarations.declaration(inner, formal)
@@ -138,6 +141,20 @@ def required(name: str, actual: syntax.Expression | None) -> syntax.Expression:
     if not actual:
         raise CompileError(f"no actual parameter for {name}")
     return actual
+
+
+def bind_type(inner: Scope, formal: syntax.Type, actual: Subtype) -> None:
+    """RM 12.5."""
+    discriminants = [name for each in formal.discriminants for name in each.names]
+    record = actual.type.structure.record
+    if discriminants and record and discriminants != [each.name for each in record.discriminants]:
+        raise unsupported("formal type whose discriminants have other names than its actual's")
+    subtype = replace(actual)
+    subtype.formals |= {subtype}
+    if actual.type.kind is Kind.PRIVATE:
+        actual.type.early_subtypes.append(subtype)
+    inner.formals |= {subtype}
+    inner.declare(subtype, formal.name)
 
 
 def bind_object(outer: Scope, inner: Scope, name: str, formal: syntax.Object, actual: syntax.Expression | None) -> None:

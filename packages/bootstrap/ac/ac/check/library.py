@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from functools import partial
 
 from ac import ir
-from ac.check import declarations, representation
-from ac.errors import CompileError, unsupported
+from ac.check import declarations, names, representation
+from ac.errors import CompileError, Position, unsupported
 from ac.model import sources, standard
 from ac.model.entities import Entity, Package, Subprogram, Subtype
 from ac.model.scopes import Scope
@@ -21,6 +21,7 @@ class Part:
 
     statements: list[ir.Statement] = field(default_factory=list)
     needs: list[Unit] = field(default_factory=list)
+    elaborate: list[tuple[str, Unit]] = field(default_factory=list)  # Its pragmas Elaborate and Elaborate_All.
 
 
 @dataclass(eq=False)
@@ -31,6 +32,7 @@ class Unit:
     entity: Entity | None = None
     specification: Part = field(default_factory=Part)
     body: Part | None = None
+    at: Position | None = None
 
 
 units: dict[str, Unit] = {}
@@ -44,14 +46,14 @@ def load(name: str) -> Unit:
         parsed = specification or sources.parse(name, ".adb")
         if not parsed or not parsed[0].unit:
             raise CompileError(f"cannot find unit {name}")
-        unit = units[name] = Unit(name, body=None if specification else Part())
-        declare(unit, parsed[0].context, parsed[0].unit, parsed[1])
+        unit = units[name] = Unit(name, body=None if specification else Part(), at=parsed[0].unit.at)
+        declare(unit, parsed[0], parsed[0].unit, parsed[1])
     if not units[name].entity:
         raise CompileError(f"unit {name} has errors or depends on itself")
     return units[name]
 
 
-def declare(unit: Unit, context: list[syntax.Item], tree: syntax.Unit, pragmas: list[syntax.Item]) -> None:
+def declare(unit: Unit, file: syntax.Compilation, tree: syntax.Unit, pragmas: list[syntax.Item]) -> None:
     if tree.name != unit.name:
         raise CompileError(f"expected unit {unit.name}, found {tree.name}", tree.at)
     parent_name, _, name = unit.name.rpartition(".")
@@ -64,10 +66,10 @@ def declare(unit: Unit, context: list[syntax.Item], tree: syntax.Unit, pragmas: 
     if unit.parent:
         scope.inherit_context(unit.parent.scope)
     scope.output, scope.deferred = unit.specification.statements, deque()
-    scope.private_parts = frozenset()
+    scope.private_parts = scope.enclosing_packages() if file.is_private else frozenset()  # RM 8.2(4)
     scope.require_body = lambda: load_body(unit)
     unit.specification.needs += [unit.parent] if unit.parent else []
-    context_clause(scope, context, unit.specification)
+    context_clause(scope, file.context, unit.specification)
     declarations.declarative_part(scope, [tree])
     if not scope.declared_here(name):
         return
@@ -84,6 +86,9 @@ def context_clause(scope: Scope, items: list[syntax.Item], part: Part) -> None:
         if isinstance(item, syntax.With):
             for name in item.names:
                 declarations.located(scope, item.at, partial(with_clause, scope, name, part))
+        elif isinstance(item, syntax.Pragma) and item.name in ("elaborate", "elaborate_all"):
+            named = [names.text(each.value) for each in item.arguments]
+            part.elaborate += [(item.name, units[each]) for each in named if each in units]
         else:
             declarations.declarative_part(scope, [item])
 
@@ -109,7 +114,7 @@ def load_body(unit: Unit) -> Part:
             scope.output = unit.body.statements
             if isinstance(unit.entity, Package):
                 scope.inherit_context(unit.entity.scope)
-            scope.private_parts |= {each.owner for each, _ in scope.outward() if isinstance(each.owner, Package)}
+            scope.private_parts |= scope.enclosing_packages()
             context_clause(scope, parsed[0].context, unit.body)
             declarations.declarative_part(scope, [parsed[0].unit])
     return unit.body

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from ac import ir
 from ac.check import choices, declarations, expressions, names, statements, static, subtypes
-from ac.check.meanings import choose_kind
+from ac.check.meanings import Checked, choose_kind
 from ac.errors import CompileError, unsupported
 from ac.model.entities import Kind, Label, Object
 from ac.model.scopes import Scope
@@ -41,7 +42,14 @@ def iterate(scope: Scope, tree: syntax.Iteration, body: Body) -> ir.Statement:
     """Declares the loop parameter in the scope, and then checks the body."""
     if tree.over_elements:
         return over_elements(scope, tree, body)
-    subtype = subtypes.discrete(scope, tree.domain)
+    domain = tree.domain
+    if isinstance(domain, syntax.Attribute) and domain.name == "range" and not subtypes.named(scope, domain.prefix):
+        array = choose_kind(scope, names.dereferenced(scope, expressions.interpret(scope, domain.prefix)), [Kind.ARRAY])
+        if ir.has_call(array):  # `for I in F'Range` calls F once.
+            scope.output = []
+            renamed = Checked(names.reference(declarations.rename(scope, "Array", array)))
+            return ir.Block(scope.output, [iterate(scope, replace(tree, domain=replace(domain, prefix=renamed)), body)])
+    subtype = subtypes.discrete(scope, domain)
     parameter = Object(tree.name, subtype.type.base, "constant")
     scope.declare(parameter)
     inside = body()

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 
 from ac import ir
 from ac.check import static
-from ac.errors import CompileError
+from ac.errors import CompileError, unsupported
 from ac.model.entities import ACCESS_KINDS, INTEGER_KINDS, Kind, Subtype, Type, conformance_key
 from ac.model.scopes import Scope
 from ac.model.standard import NO_VALUE, UNIVERSAL_INTEGER, UNIVERSAL_REAL
@@ -79,7 +79,7 @@ def choose(scope: Scope, meanings: Meanings, expected: Subtype) -> ir.Expression
     if len(fitting) > 1 and expected.type not in UNIVERSAL:
         # In `X : T := 2 + 2`, the operator is T's, so a declared "+" for T overrides it.
         fitting = [each for each in fitting if each.type not in UNIVERSAL]
-    return only(fitting).build(expected)
+    return only(scope, fitting).build(expected)
 
 
 def choose_kind(scope: Scope, meanings: Meanings, kinds: Iterable[Kind] | None = None) -> ir.Expression:
@@ -88,7 +88,7 @@ def choose_kind(scope: Scope, meanings: Meanings, kinds: Iterable[Kind] | None =
     fitting = [each for each in values if each.type and (kinds is None or scope.kind(each.type) in kinds)]
     if not fitting:
         raise CompileError(f"cannot use {describe(meanings)} here")
-    return build_alone(only(fitting))
+    return build_alone(only(scope, fitting))
 
 
 def build_alone(meaning: Meaning) -> ir.Expression:
@@ -96,9 +96,11 @@ def build_alone(meaning: Meaning) -> ir.Expression:
     return meaning.build(meaning.type.base)
 
 
-def only(meanings: Meanings) -> Meaning:
+def only(scope: Scope, meanings: Meanings) -> Meaning:
     if len(meanings) > 1:
         preferred = [each for each in meanings if each.preferred]
+        if len(preferred) != 1 and scope.formals:
+            raise unsupported("expression that is ambiguous with the actual types of an instance")
         if len(preferred) != 1:
             raise CompileError(f"ambiguous expression: {describe(meanings)}")
         return preferred[0]

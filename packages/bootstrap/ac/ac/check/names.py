@@ -6,9 +6,9 @@ from collections.abc import Callable
 from functools import partial
 
 from ac import ir
-from ac.check import calls, expressions, operators, static, subtypes
+from ac.check import calls, choices, expressions, operators, static, subtypes
 from ac.check.meanings import Meaning, Meanings, any_fits, build_alone, choose, choose_kind, describe, typed
-from ac.errors import CompileError
+from ac.errors import CompileError, unsupported
 from ac.model.entities import Entity, EnumerationLiteral, Generic, Kind, Label, Object, Package, Subprogram, Subtype
 from ac.model.scopes import Scope
 from ac.parse import syntax
@@ -17,11 +17,13 @@ from ac.parse import syntax
 def denoted(scope: Scope, tree: syntax.Expression) -> list[Entity] | None:
     """What a direct or an expanded name can denote; None for any other name, such as a record component."""
     if isinstance(tree, syntax.Name):
-        found = scope.lookup(tree.name)
+        found = operators.visible(scope, tree.name) if tree.name[0] == '"' else scope.lookup(tree.name)
     elif isinstance(tree, syntax.Selected) and tree.selector != "all" and (prefix := region(scope, tree.prefix)):
         found = scope.select(prefix, tree.selector)
     else:
         return None
+    if not found and designator(tree) == "duration":
+        raise unsupported("fixed point type")
     if not found and designator(tree)[0] != '"':  # Predefined operators have no declarations.
         raise CompileError(f"cannot find {text(tree)}")
     return found
@@ -142,6 +144,8 @@ def prefix_values(scope: Scope, prefix: syntax.Expression) -> Meanings:
 
 
 def arrays(scope: Scope, prefixes: Meanings) -> list[tuple[Meaning, Subtype]]:
+    if not any(each.type for each in prefixes):
+        raise unsupported("component or slice of a concatenation of literals")
     found = dereferenced(scope, prefixes)
     return [(each, each.type.base) for each in found if each.type and scope.kind(each.type) is Kind.ARRAY]
 
@@ -170,7 +174,12 @@ def slices(scope: Scope, prefixes: Meanings, bounds: syntax.Expression) -> Meani
         type = array.subtype.type
         return ir.Slice(type.base, array, subtypes.discrete(scope, bounds, type.structure.indexes[0]).range)
 
-    found = [derived(array, prefix, build) for prefix, array in arrays(scope, prefixes)]
+    def accepts(indexes: list[Subtype]) -> bool:
+        ends = choices.operands(scope, bounds) if len(prefixes) > 1 else []
+        return len(indexes) == 1 and all(any_fits(scope, each, indexes[0].type) for each in ends)
+
+    candidates = arrays(scope, prefixes)
+    found = [derived(array, prefix, build) for prefix, array in candidates if accepts(array.type.structure.indexes)]
     if not found:
         raise CompileError(f"cannot slice {describe(prefixes)}")
     return found

@@ -9,10 +9,20 @@ from __future__ import annotations
 from functools import partial
 
 from ac import ir
-from ac.check import calls, static
+from ac.check import calls, formals, static
 from ac.check.meanings import UNIVERSAL, Meaning, Meanings, any_fits, choose, common_types, contextual, describe
-from ac.errors import CompileError
-from ac.model.entities import INTEGER_KINDS, NUMERIC_KINDS, SCALAR_KINDS, Entity, Kind, Subprogram, Subtype, Type
+from ac.errors import CompileError, unsupported
+from ac.model.entities import (
+    ACCESS_KINDS,
+    INTEGER_KINDS,
+    NUMERIC_KINDS,
+    SCALAR_KINDS,
+    Entity,
+    Kind,
+    Subprogram,
+    Subtype,
+    Type,
+)
 from ac.model.scopes import Scope
 from ac.model.standard import BOOLEAN, CHARACTER, INTEGER, NO_VALUE, STRING, UNIVERSAL_INTEGER, UNIVERSAL_REAL
 
@@ -22,7 +32,38 @@ SHORT_CIRCUIT = ("and then", "or else")
 
 
 def operation(scope: Scope, operator: str, operands: list[Meanings]) -> Meanings:
-    return operator_call(scope, operator, [("", each) for each in operands], scope.lookup(f'"{operator}"'))
+    return operator_call(scope, operator, [("", each) for each in operands], visible(scope, f'"{operator}"'))
+
+
+def visible(scope: Scope, symbol: str) -> list[Entity]:
+    """A use clause cannot replace Integer's "+", or that of another type of an enclosing region (RM 8.4(10))."""
+
+    def is_hidden(function: Entity) -> bool:
+        type = replaced_for(scope, function) if isinstance(function, Subprogram) else None
+        if not type or type.package and not scope.encloses(type.package):
+            return False
+        return function not in scope.lookup(symbol, with_use=False)
+
+    return [each for each in scope.lookup(symbol) if not is_hidden(each)]
+
+
+def replaced_for(scope: Scope, function: Subprogram) -> Type | None:
+    """The type that has a predefined operator with the name and the profile of a declared function."""
+    if function.name[0] != '"' or not function.result:
+        return None
+    operator, operands = function.name[1:-1], [each.subtype.type for each in function.parameters]
+    type = function.result.type if operator == "&" else operands[0]
+    if operator == "&":
+        is_list = scope.kind(type) is Kind.ARRAY and len(type.structure.indexes) == 1
+        return type if is_list and {type, type.component.type}.issuperset(operands) else None
+    conforms = function.signature == signature(operator, type, len(operands))
+    return type if conforms and has_operator(scope, type, operator) else None
+
+
+def signature(operator: str, type: Type, arity: int) -> tuple[Type, ...]:
+    """That of a predefined operator other than "&"."""
+    parameters = (type, INTEGER.type) if operator == "**" else (type,) * arity
+    return (*parameters, BOOLEAN.type if operator in RELATIONAL else type)
 
 
 def operator_call(scope: Scope, operator: str, arguments: calls.Arguments, declared: list[Entity]) -> Meanings:
@@ -38,11 +79,12 @@ def operator_call(scope: Scope, operator: str, arguments: calls.Arguments, decla
         found += concatenation(scope, operands, overridden)
     else:
         for type in operand_types(scope, operator, operands):
-            result = BOOLEAN.type if operator in RELATIONAL else type
-            parameters = (type, INTEGER.type) if operator == "**" else (type,) * len(operands)
-            if (*parameters, result) not in overridden:
+            profile = signature(operator, type, len(operands))
+            if profile not in overridden:
                 build = partial(predefined, scope, operator, operands, type)
-                found.append(Meaning(result, build, preferred=type in UNIVERSAL))
+                found.append(Meaning(profile[-1], build, preferred=type in UNIVERSAL))
+    if not found and not any(each.type for meanings in operands for each in meanings):
+        raise unsupported("operator whose operands all need a type from the context")
     if not found:
         raise CompileError(f'no "{operator}" takes ({", ".join(map(describe, operands))})')
     return found
@@ -53,8 +95,10 @@ def operand_types(scope: Scope, operator: str, operands: list[Meanings]) -> list
         operands = operands[:1] if any_fits(scope, operands[1], INTEGER.type) else []
     types = common_types(scope, operands)
     offered = {each.type for meanings in operands for each in meanings}
-    if operator in ("*", "/") and offered == set(UNIVERSAL):  # 2 * 0.5 (RM 4.5.5(17))
-        return [UNIVERSAL_REAL.type]
+    if operator in ("*", "/") and offered >= set(UNIVERSAL):  # 2 * 0.5 (RM 4.5.5(17))
+        types.append(UNIVERSAL_REAL.type)
+    if all(type.kind in ACCESS_KINDS for type in types):  # An anonymous access type fits any other like it.
+        types = [type for type in types if type.name] or types[:1]
     if offered == {None}:  # Only literals, as in `S = "a" & "b"` inside a generic instance.
         types = [
             type for type in (STRING.type, CHARACTER.type) if all(any_fits(scope, each, type) for each in operands)
@@ -78,6 +122,7 @@ def has_operator(scope: Scope, type: Type, operator: str) -> bool:
 def predefined(scope: Scope, operator: str, operands: list[Meanings], type: Type, expected: Subtype) -> ir.Expression:
     """An operation on literals takes the type of its context: for a `mod 256` type, `not 1` is 254."""
     if operator in RELATIONAL:
+        formals.confirm_equality(scope, type)
         return static.operation(BOOLEAN, operator, *[choose(scope, each, type.base) for each in operands])
     subtype = expected.type.base if type in UNIVERSAL else type.base
     if operator == "**":
@@ -119,7 +164,8 @@ def concatenation(scope: Scope, operands: list[Meanings], overridden: set[tuple[
         return joined(expected.type, parts)
 
     offered = dict.fromkeys(each.type for meanings in operands for each in meanings if each.type)
-    return [Meaning(type, build) for type in offered if accepts(type)] or [contextual(accepts, build)]
+    found = [Meaning(type, build) for type in offered if accepts(type)]
+    return [*found, contextual(lambda type: type not in offered and accepts(type), build)]
 
 
 def joined(type: Type, parts: list[ir.Expression]) -> ir.Expression:

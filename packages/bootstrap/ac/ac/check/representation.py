@@ -5,6 +5,7 @@ from __future__ import annotations
 from ac import ir
 from ac.check import declarations, expressions, library, names, static, subtypes, types
 from ac.errors import CompileError, unsupported
+from ac.model import layout
 from ac.model.entities import (
     DISCRETE_KINDS,
     Entity,
@@ -12,6 +13,7 @@ from ac.model.entities import (
     Kind,
     Linked,
     Object,
+    Package,
     Subprogram,
     Subtype,
 )
@@ -21,21 +23,21 @@ from ac.parse import syntax
 from ac.parse.types import CONTRACTS
 
 ASSERTIONS = """
-    assert assert_and_cut assertion_policy assume check check_policy debug default_initial_condition initial_condition
-    invariant loop_invariant loop_variant postcondition precondition predicate_failure type_invariant"""
+    assert assert_and_cut assume check debug default_initial_condition initial_condition invariant
+    loop_invariant loop_variant postcondition precondition predicate_failure type_invariant"""
 FOR_OTHER_TOOLS = """
     abstract_state always_terminates annotate compile_time_error compile_time_warning ghost gnat_annotate initializes
     obsolescent ordered refined_state spark_mode style_checks unmodified unreferenced unreferenced_objects unused
     warnings"""
 ABOUT_LEGALITY = """
-    ada_05 ada_12 ada_2005 ada_2012 ada_2022 compiler_unit_warning elaborate elaborate_all elaborate_body
-    implementation_defined no_body no_elaboration_code_all preelaborable_initialization preelaborate pure
-    restrictions"""
+    ada_05 ada_12 ada_2005 ada_2012 ada_2022 compiler_unit_warning implementation_defined no_body
+    no_elaboration_code_all preelaborable_initialization preelaborate pure restrictions"""
 ABOUT_SPEED_AND_SPACE = """
-    alignment component_size inline inline_always no_inline no_return no_strict_aliasing optimize pack pure_function
-    storage_size suppress suppress_initialization unchecked_union universal_aliasing value_size volatile"""
+    inline inline_always no_inline no_return no_strict_aliasing optimize pure_function storage_size suppress
+    suppress_initialization universal_aliasing"""
 IGNORED = CONTRACTS.union(*map(str.split, [ASSERTIONS, FOR_OTHER_TOOLS, ABOUT_LEGALITY, ABOUT_SPEED_AND_SPACE]))
 
+SIZES = ("size", "object_size", "value_size", "component_size")
 INTERFACING = ("convention", "entity", "external_name", "link_name")
 
 
@@ -43,8 +45,18 @@ def pragma(scope: Scope, tree: syntax.Pragma, unit: Entity | None = None) -> Non
     """A pragma that follows a library unit applies to that unit."""
     if tree.name in IGNORED:
         return
+    words = [names.designator(each.value) for each in tree.arguments]
     if tree.name == "unsuppress":
+        if words != ["overflow_check"]:
+            raise unsupported("pragma Unsuppress of anything but Overflow_Check")
         scope.check_overflow = True
+    elif tree.name in ("assertion_policy", "check_policy"):
+        if {"check", "on"}.intersection(words):
+            raise unsupported("policy that turns assertions on")
+    elif tree.name == "elaborate_body":
+        aspects(scope, unit or scope.owner or Entity(""), {tree.name: None})
+    elif tree.name in ("pack", "unchecked_union", "volatile") and words:
+        aspects(scope, local(scope, words[0])[-1], {tree.name: None})
     elif tree.name in ("import", "export", "convention") and len(tree.arguments) >= 2:
         given: syntax.Aspects = {tree.name: None}
         for name, each in zip(INTERFACING, tree.arguments):
@@ -76,8 +88,17 @@ def aspects(scope: Scope, entity: Entity, given: syntax.Aspects) -> None:
             continue
         if name in ("predicate", "static_predicate", "dynamic_predicate") and isinstance(entity, Subtype) and value:
             predicate(scope, entity, value)
-        elif name in ("size", "object_size") and isinstance(entity, Subtype) and value:
-            size(entity, expressions.static_integer(scope, value))
+        elif name in SIZES and isinstance(entity, Subtype) and value:
+            size(entity, name, expressions.static_integer(scope, value))
+        elif name in ("pack", "unchecked_union") and isinstance(entity, Subtype):
+            entity.type.structure.unmet = name
+        elif name == "alignment" and isinstance(entity, Subtype | Object) and value:
+            alignment(entity, expressions.static_integer(scope, value))
+        elif name == "volatile" and isinstance(entity, Object):
+            entity.volatile = True
+        elif name == "elaborate_body":
+            if isinstance(entity, Package):
+                entity.elaborate_body = True
         elif name == "address" and isinstance(entity, Object) and value:
             entity.address = expressions.resolve(scope, value, library.language_defined("system", "address"))
             entity.stands_for = None
@@ -114,12 +135,27 @@ def interfacing(scope: Scope, entity: Entity, given: syntax.Aspects) -> None:
             structure.bits = 32  # That of a C enum.
 
 
-def size(subtype: Subtype, bits: int) -> None:
-    """Objects grow to the size, but never shrink below that of the base type."""
+def size(subtype: Subtype, aspect: str, bits: int) -> None:
+    """Discrete objects grow to the size, but never shrink below that of the base type. Nothing else changes."""
     structure = subtype.type.structure
-    if structure.kind in DISCRETE_KINDS:
+    if aspect == "component_size":
+        is_met = layout.bits(subtype.type.component) == bits
+    elif structure.kind in DISCRETE_KINDS:
         subtype.size = bits
-        structure.bits = max(structure.bits, types.size_for(2**bits - 1))
+        if aspect != "value_size":
+            structure.bits = max(structure.bits, types.size_for(2**bits - 1))
+        is_met = aspect == "value_size" or structure.bits == types.size_for(2**bits - 1)
+    else:
+        is_met = layout.bits(subtype) == bits
+    if not is_met:
+        structure.unmet = aspect
+
+
+def alignment(entity: Subtype | Object, bytes: int) -> None:
+    """RM 13.3(22-26). The heap and objects of dynamic size are aligned to 16 bytes."""
+    if bytes > 16 or isinstance(entity, Subtype) and not layout.is_fixed(entity):
+        raise unsupported("alignment above 16, or of a type whose size is not static")
+    (entity if isinstance(entity, Object) else entity.type.structure).alignment = bytes
 
 
 def predicate(scope: Scope, subtype: Subtype, tree: syntax.Expression) -> None:

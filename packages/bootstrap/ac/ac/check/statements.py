@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+from pathlib import PurePath
+
 from ac import ir
 from ac.check import choices, declarations, expressions, library, loops, names, representation
 from ac.check.meanings import any_fits, choose, choose_kind
 from ac.errors import CompileError, report
 from ac.model.entities import DISCRETE_KINDS, ExceptionName, Label, Object
 from ac.model.scopes import Scope
-from ac.model.standard import FALSE, NO_VALUE, STRING
+from ac.model.standard import FALSE, NO_VALUE, SCOPE, STRING
 from ac.parse import syntax
 
 
@@ -139,5 +141,10 @@ def if_statement(scope: Scope, tree: syntax.If) -> ir.Statement:
 
 
 def raise_statement(scope: Scope, tree: syntax.RaiseExpression) -> ir.Statement:
-    message = expressions.resolve(scope, tree.message, STRING) if tree.message else None
-    return ir.Raise(exception(scope, tree.exception) if tree.exception else None, message)
+    """The default message is the implementation's choice (RM 11.4.1(10.1)). Like GNAT's, it names the line."""
+    if not tree.exception:
+        return ir.Raise(None, None)
+    raised = exception(scope, tree.exception)
+    suffix = " explicit raise" if raised in SCOPE.declared_here(raised.name) else ""
+    default = syntax.String(f"{PurePath(tree.at.source.path).name}:{tree.at.line}{suffix}")
+    return ir.Raise(raised, expressions.resolve(scope, tree.message or default, STRING))

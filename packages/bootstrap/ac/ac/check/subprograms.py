@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ac import ir
-from ac.check import calls, declarations, expressions, names, representation, statements, static, subtypes
+from ac.check import calls, declarations, expressions, formals, names, representation, statements, static, subtypes
 from ac.check.meanings import Checked
 from ac.errors import CompileError, unsupported
 from ac.model.entities import Object, Subprogram
@@ -72,6 +72,7 @@ def declare(scope: Scope, subprogram: Subprogram) -> None:
     if subprogram.name == '"="' and subprogram.result and subprogram.result.type is BOOLEAN.type:  # RM 6.6(6)
         inequality = Subprogram('"/="', subprogram.parameters, BOOLEAN, abstract=subprogram.abstract)
         inequality.expand = lambda values: static.operation(BOOLEAN, "not", calls.invoke(subprogram, values))
+        inequality.predefined = '"/="' if calls.ultimate(subprogram).predefined == '"="' else ""
         declare(scope, inequality)
 
 
@@ -88,8 +89,12 @@ def rename(scope: Scope, subprogram: Subprogram, renamed: syntax.Expression) -> 
     """Also binds a generic formal subprogram to its actual (RM 12.6)."""
     if isinstance(renamed, syntax.String):
         renamed = syntax.Name(f'"{renamed.value.lower()}"')
+    elif isinstance(renamed, syntax.Name) and renamed.name[0] == "'":
+        renamed = syntax.Character(renamed.name[1])
+    parameters = [names.reference(each) for each in subprogram.parameters]
     for each in names.denoted(scope, renamed) or ():
         if isinstance(each, Subprogram) and each.signature == subprogram.signature:
+            formals.confirm_call(scope, each, parameters)
             subprogram.alias = each
             return
     place = scope.local()
@@ -104,8 +109,10 @@ def rename(scope: Scope, subprogram: Subprogram, renamed: syntax.Expression) -> 
             call = syntax.Apply(renamed, [syntax.Association([], each) for each in operands])
         return expressions.resolve(place, call, subprogram.result or NO_VALUE)
 
-    expand([names.reference(each) for each in subprogram.parameters])  # Reports a mismatch here.
-    subprogram.expand = expand
+    sample = expand(parameters)  # Reports a mismatch here.
+    if isinstance(sample, ir.Call) and sample.through:  # The access value would be read again for each call.
+        raise unsupported("renaming of a dereferenced subprogram")
+    subprogram.expand, subprogram.predefined = expand, names.designator(renamed)
 
 
 def forward(scope: Scope, subprogram: Subprogram, renaming: Subprogram) -> None:

@@ -20,7 +20,10 @@ def named(scope: Scope, tree: syntax.Expression) -> Subtype | None:
     if isinstance(tree, syntax.Attribute):
         if tree.name == "class":
             raise unsupported("tagged type")
-        return mark(scope, tree.prefix).type.base if tree.name == "base" else None
+        if tree.name != "base":
+            return None
+        prefix = mark(scope, tree.prefix)
+        return replace(prefix.type.base, formals=prefix.formals) if prefix.formals else prefix.type.base
     found = names.denoted(scope, tree)
     return found[0] if found and isinstance(found[0], Subtype) else None
 
@@ -54,6 +57,8 @@ def discrete(scope: Scope, tree: syntax.Expression, expected: Subtype | None = N
             return replace(parent, ranges=[discrete(scope, constraint, parent).range], size=None)
         case syntax.Attribute(name="range"):
             found_range, _ = attributes.bounds(scope, tree)
+            if ir.has_call(found_range):  # The call would be made for each bound.
+                raise unsupported("attribute Range of a name that contains a call")
             return Subtype("", found_range.low.subtype.type, [found_range])
     return mark(scope, tree)
 

@@ -10,6 +10,7 @@ from ac.errors import CompileError, unsupported
 from ac.model import layout, standard
 from ac.model.entities import (
     INTEGER_KINDS,
+    Entity,
     EnumerationLiteral,
     Kind,
     Object,
@@ -118,6 +119,8 @@ def array(scope: Scope, first: Subtype, tree: syntax.Array) -> None:
         indexes = [subtypes.elaborated(scope, subtypes.discrete(scope, each)) for each in tree.indexes]
         first.ranges = [each.range for each in indexes]
     component = subtypes.definite(subtypes.indication(scope, tree.component))
+    if component.type.structure.alignment:
+        raise unsupported("array of components with an alignment clause")
     first.type.structure = Structure(Kind.ARRAY, indexes=indexes, is_constrained=not marks, of=component)
 
 
@@ -129,6 +132,7 @@ def record(scope: Scope, discriminants: list[syntax.Object], tree: syntax.Record
         found = []
         for each in declarations:
             assert each.subtype
+            representation.aspects(inner, Entity(each.names[0]), each.aspects)
             subtype = subtypes.definite(subtypes.indication(inner, each.subtype, elaborate=False))
             if not layout.depends_on(subtype, result.discriminants):
                 subtype = subtypes.elaborated(scope, subtype)
@@ -138,6 +142,7 @@ def record(scope: Scope, discriminants: list[syntax.Object], tree: syntax.Record
         return found
 
     def variant(tree: syntax.Components, selected_by: list[tuple[int, int]] | None) -> Variant:
+        representation.aspects(inner, Entity(""), dict.fromkeys(tree.pragmas))
         found = Variant(selected_by, components(tree.items))
         if tree.discriminant:
             found.discriminant = governing = result.components[tree.discriminant]
@@ -158,6 +163,8 @@ def derive(scope: Scope, first: Subtype, parent: Subtype) -> None:
     type = first.type
     if parent.type.kind is Kind.PRIVATE:
         raise unsupported("type derived from one that is not yet complete")
+    if parent.formals & scope.formals and any(isinstance(each, Subprogram) for each in parent.type.primitives):
+        raise unsupported("type derived from a formal type whose actual has primitive subprograms")
     type.structure = replace(parent.type.structure)
     if scope.kind(parent.type) is Kind.PRIVATE:
         type.private_in = parent.type.private_in

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from ac import ir
 from ac.emit import arrays, records, storage, values
+from ac.emit.elaboration import Converted, IndirectCall
 from ac.emit.file import File
+from ac.model import layout
 from ac.model.entities import Kind, Object
 
 
@@ -15,6 +17,9 @@ def call(c: File, tree: ir.Call) -> str:
     arguments = [argument(c, tree, *each, copy_back) for each in zip(subprogram.parameters, tree.arguments)]
     if tree.through:
         function = f"(({storage.prototype(c, subprogram, '(*)')}){values.value(c, tree.through)})"
+        c.used.add(IndirectCall(subprogram))
+        if not tree.through.subtype.type.name:  # A value becomes one of an anonymous type without a conversion.
+            c.used.add(Converted(subprogram.signature))
     else:
         function = storage.name(c, subprogram)
         c.used.add(subprogram)
@@ -32,6 +37,8 @@ def call(c: File, tree: ir.Call) -> str:
 
 def argument(c: File, tree: ir.Call, parameter: Object, actual: ir.Expression, copy_back: list[str]) -> str:
     subtype, is_c = parameter.subtype, tree.subprogram.convention == "c"
+    if is_c:
+        layout.expose_target(actual)
     if subtype.type.kind is Kind.ARRAY:
         array = arrays.view(c, actual)
         return array.data if is_c else arrays.reference(array, subtype)

@@ -13,6 +13,7 @@ import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
+from ac.emit.elaboration import Used
 from ac.model.entities import Entity, Linked, Object, Subprogram
 
 is_atom = re.compile(r"\w+").fullmatch
@@ -28,8 +29,8 @@ class File:
         self.discriminants: dict[Object, str] = {}  # Their values, in the record whose components are being laid out.
         self.subprogram: Subprogram | None = None
         self.occurrence = ""  # The one that is being handled.
-        self.used: set[Linked] = set()  # What the current library-level subprogram or elaboration calls or names.
-        self.defined: dict[Linked, set[Linked]] = {}  # The same, for everything that the current part has defined.
+        self.used: set[Used] = set()  # What the current library-level subprogram or elaboration calls or names.
+        self.defined: dict[Linked, set[Used]] = {}  # The same, for everything that the current part has defined.
         self.calls = 0  # How many have been translated. If that changes, an expression may have side effects.
 
     def text(self) -> str:

@@ -17,6 +17,8 @@ Allocate = Callable[[File, str], str]
 def declare(c: File, entity: Object) -> None:
     """An object with a symbol is a C global, which its unit's elaboration function initializes."""
     subtype, initial = entity.subtype, entity.initial
+    if entity.external or isinstance(entity.address, ir.AccessTo):
+        layout.expose(subtype.type)
     if entity.imported and not entity.address:
         return
     if entity.symbol:
@@ -47,6 +49,7 @@ def referent(c: File, entity: Object) -> str:
     """Finds or creates the object that a C variable is to refer to."""
     subtype = entity.subtype
     if entity.address:
+        layout.expose_target(entity.address)
         pointer = c.save("void *", f"(void *){values.value(c, entity.address)}")
         if not entity.imported:
             initialize(c, storage.at(c, pointer, subtype), subtype, entity.initial)

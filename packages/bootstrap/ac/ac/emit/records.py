@@ -25,7 +25,7 @@ def struct(c: File, record: Record) -> str:
 
 def fields(c: File, first: list[Object], variant: Variant) -> str:
     fixed = [each for each in first + variant.components if layout.is_fixed(each.subtype)]
-    members = [f"{storage.c_type(c, each.subtype)} {each.name}_;" for each in fixed]
+    members = [f"{storage.c_type(c, each.subtype)} {each.name}_{storage.aligned(each)};" for each in fixed]
     if variant.variants:
         members += ["union {", *(f"struct {{ {fields(c, [], each)} }};" for each in variant.variants), "};"]
     return " ".join(members)

@@ -116,10 +116,10 @@ def case_statement(c: File, tree: ir.Case) -> None:
 
 
 def raise_statement(c: File, tree: ir.Raise) -> None:
-    if not tree.exception:
+    if not (tree.exception and tree.message):
         c.write(f"ac_reraise(&{c.occurrence});")
         return
-    message = arrays.view(c, tree.message) if tree.message else arrays.View('""', [(1, 0)])
+    message = arrays.view(c, tree.message)
     c.write(f"ac_raise({storage.name(c, tree.exception)}, {message.data}, {arrays.count(message.bounds)});")
 
 

@@ -14,7 +14,7 @@ from ac.emit import arrays, records
 from ac.emit.file import File, string
 from ac.errors import unsupported
 from ac.model import layout
-from ac.model.entities import Kind, Linked, Object, Subprogram, Subtype, Type
+from ac.model.entities import SCALAR_KINDS, Kind, Linked, Object, Subprogram, Subtype, Type
 
 FLOATS = {32: "float", 64: "double", 128: "long double"}
 
@@ -104,6 +104,8 @@ def is_reference(entity: Object) -> bool:
 
 def parameter_type(c: File, subprogram: Subprogram, parameter: Object) -> str:
     """Convention C passes arrays and records as plain pointers (RM B.3(69-70))."""
+    if subprogram.convention == "c":
+        layout.expose(parameter.subtype.type)
     if subprogram.convention == "c" and parameter.subtype.type.kind in (Kind.ARRAY, Kind.RECORD):
         return "void *"
     return reference_type(parameter.subtype) if by_reference(parameter) else c_type(c, parameter.subtype)
@@ -128,11 +130,19 @@ def prototype(c: File, subprogram: Subprogram, declarator: str) -> str:
 
 def variable(c: File, entity: Object, name: str) -> str:
     """The declaration of the C variable."""
+    if entity.volatile and (is_reference(entity) or entity.subtype.type.kind not in SCALAR_KINDS):
+        raise unsupported("volatile object that is not scalar, or has an address clause")
     if is_reference(entity):
         return f"{reference_type(entity.subtype)} {name}"
     if layout.is_fixed(entity.subtype):
-        return f"{c_type(c, entity.subtype)} {name}"
+        return f"{'volatile ' * entity.volatile}{c_type(c, entity.subtype)} {name}{aligned(entity)}"
     return f"_Alignas(16) char {name}[{size(c, entity.subtype)}]"
+
+
+def aligned(entity: Object) -> str:
+    """What follows the name of a C variable or member."""
+    bytes = entity.alignment or entity.subtype.type.structure.alignment
+    return f" __attribute__((aligned({bytes})))" if bytes else ""
 
 
 def name(c: File, entity: Linked) -> str:

@@ -8,6 +8,7 @@ from functools import partial
 
 from ac import ir
 from ac.emit import arrays, calls, images, objects, records, statements, storage
+from ac.emit.elaboration import AccessTaken, Converted
 from ac.emit.file import File
 from ac.errors import unsupported
 from ac.model import layout
@@ -56,10 +57,12 @@ def value(c: File, tree: ir.Expression) -> str:
             return arrays.index(c, tree)
         case ir.Dereference(access=access):
             return storage.at(c, value(c, access), tree.subtype)
-        case ir.Conversion():
+        case ir.Conversion() | ir.UncheckedConversion():
+            if profile := tree.subtype.type.structure.profile:
+                c.used.add(Converted(profile.signature))
+            if isinstance(tree, ir.UncheckedConversion):
+                return unchecked_conversion(c, tree)
             return conversion(c, tree.subtype, tree.operand.subtype, value(c, tree.operand))
-        case ir.UncheckedConversion():
-            return unchecked_conversion(c, tree)
         case ir.Sequence():
             statements.sequence(c, tree.statements)
             return value(c, tree.value) if tree.value else storage.at(c, "0", tree.subtype)
@@ -151,6 +154,9 @@ def unchecked_conversion(c: File, tree: ir.UncheckedConversion) -> str:
         each.type.kind in (*SCALAR_KINDS, *ACCESS_KINDS) and each.type.kind is not Kind.FLOAT
         for each in (source, target)
     ]
+    are_pointers = source.type.kind is target.type.kind is Kind.ACCESS
+    for each in (source, target) if are_pointers or not all(words) else ():
+        layout.expose((each.type.designated if are_pointers else each).type)
     if not all(words):
         return storage.at(c, address(c, tree.operand), target)
     operand = value(c, tree.operand)
@@ -165,6 +171,8 @@ def access_to(c: File, tree: ir.AccessTo) -> str:
     target = tree.target
     if isinstance(target, Subprogram | ExceptionName):
         pointer = storage.name(c, target)
+        if isinstance(target, Subprogram):
+            c.used.add(AccessTaken(tree.subtype.type.structure.profile or target, target))
     elif storage.is_fat(tree.subtype):
         array, designated = arrays.view(c, target), tree.subtype.type.designated
         stored = array.stored_bounds or arrays.allocate(c, designated, array.bounds, components=False).stored_bounds
@@ -211,6 +219,8 @@ def operation(c: File, tree: ir.Operation) -> str:
 def arithmetic(c: File, tree: ir.Operation, operands: list[str]) -> str:
     operator, structure, type = tree.operator, tree.subtype.type.structure, storage.c_type(c, tree.subtype)
     left, right = operands[0], operands[-1]
+    if tree.check_overflow and structure.kind is Kind.SIGNED and operator in ("/", "**", "abs"):
+        raise unsupported(f"overflow check of {operator}")
     if operator == "not":
         return f"(!{left})" if structure.is_boolean else f"(({type})({structure.high}UL - {left}))"
     if operator in ("abs", "min", "max"):

@@ -47,17 +47,16 @@ class Structure:
     low: int = 0  # The base range (RM 3.5(6)).
     high: int = 0
     literals: list[str] = field(default_factory=list)
-    is_character: bool = False
+    is_boolean: bool = False
+    is_character: bool = False  # A predefined character type, or one derived from it.
     indexes: list[Subtype] = field(default_factory=list)
     is_constrained: bool = False  # An array type whose definition has bounds.
     digits: int = 0
     of: Subtype | None = None  # The component subtype or the designated subtype.
     profile: Subprogram | None = None
     record: Record | None = None
-
-    @property
-    def is_boolean(self) -> bool:
-        return self.literals == ["false", "true"]
+    alignment: int = 0  # From an Alignment clause.
+    unmet: str = ""  # An aspect that the layout does not follow; see `layout.expose`.
 
 
 class Type:
@@ -123,6 +122,7 @@ class Subtype(Entity):
     discriminants: list[ir.Expression] | None = None
     predicates: tuple[Callable[[ir.Expression], ir.Expression], ...] = ()
     size: int | None = None  # From a Size clause.
+    formals: frozenset[Subtype] = frozenset()  # The formal types through which it was named; see `check.formals`.
 
     @property
     def range(self) -> ir.Range:
@@ -151,6 +151,8 @@ class Object(Linked):
     stands_for: ir.Expression | None = None  # A static value or a renamed name, which replaces each use.
     renames: ir.Expression | None = None  # A renamed name that must be evaluated once.
     address: ir.Expression | None = None  # From an Address clause.
+    alignment: int = 0
+    volatile: bool = False
     elaboration: ir.Declare | None = None  # The one that counts, if it has several declarations.
 
 
@@ -166,6 +168,7 @@ class Subprogram(Linked):
     alias: Subprogram | None = None  # The one that it renames or is inherited from.
     expand: Callable[[list[ir.Expression]], ir.Expression] | None = None  # Replaces a call, if there is no body.
     intrinsic: str = ""
+    predefined: str = ""  # The symbol of the predefined operator that it renames.
     completed: bool = False
     abstract: bool = False
     inherited: bool = False
@@ -200,6 +203,7 @@ class EnumerationLiteral(Entity):
 class Package(Entity):
     scope: Scope = field(init=False)  # As it is at the end of the specification.
     end: int = 0  # The serial number there. Child units see nothing later.
+    elaborate_body: bool = False
 
 
 @dataclass(eq=False)

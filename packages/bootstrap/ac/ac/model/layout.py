@@ -6,10 +6,12 @@ fixed form its *tail*: they follow the C struct in memory, at offsets that are c
 
 from __future__ import annotations
 
+import math
 from functools import cache
 
 from ac import ir
-from ac.model.entities import Kind, Object, Record, Subtype
+from ac.errors import unsupported
+from ac.model.entities import Kind, Object, Record, Subtype, Type
 
 
 def is_fixed(subtype: Subtype) -> bool:
@@ -35,6 +37,41 @@ def depends_on(subtype: Subtype, discriminants: list[Object]) -> bool:
 
 def is_sized_by_discriminants(record: Record) -> bool:
     return any(depends_on(each.subtype, record.discriminants) for each in tail(record))
+
+
+def bits(subtype: Subtype) -> int | None:
+    """The size of an object, in the cases where it is plain how C pads it."""
+    structure = subtype.type.structure
+    if structure.record and any(each.subtype.type.structure.alignment for each in structure.record.components.values()):
+        return None
+    if structure.kind is Kind.ARRAY:
+        component, ranges = bits(subtype.type.component), [each.static for each in subtype.ranges or ()]
+        lengths = [max(each[1] - each[0] + 1, 0) for each in ranges if each]
+        return component * math.prod(lengths) if component and is_fixed(subtype) else None
+    if not structure.record:
+        return structure.bits or None
+    sizes = [bits(each.subtype) or 0 for each in structure.record.components.values()]
+    if structure.record.positions:  # C rounds the size up to that of the largest component.
+        end = max(start + width for start, width in structure.record.positions.values())
+        return end + -end % max(sizes)
+    return sum(sizes) if len(set(sizes)) == 1 and not structure.record.fields.variants else None
+
+
+def expose(type: Type) -> None:
+    """Pack, Unchecked_Union and some Size clauses have no effect, so nothing may look at the bits of such an object."""
+    if type.structure.unmet:
+        raise unsupported(f"dependence on the layout of a type with aspect {type.structure.unmet}")
+    if type.kind is Kind.ARRAY:
+        expose(type.component.type)
+    elif type.kind is Kind.RECORD:
+        for each in type.record.components.values():
+            expose(each.subtype.type)
+
+
+def expose_target(value: ir.Expression) -> None:
+    """`X'Address` shows the bits of X to an overlay or to C."""
+    if isinstance(value, ir.AccessTo) and isinstance(value.target, ir.Expression):
+        expose(value.target.subtype.type)
 
 
 def is_unconstrained_array(subtype: Subtype) -> bool:

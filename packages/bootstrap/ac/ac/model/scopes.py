@@ -14,7 +14,18 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ac import ir
-from ac.model.entities import Entity, EnumerationLiteral, Kind, Label, Linked, Package, Subprogram, Type
+from ac.model.entities import (
+    Entity,
+    EnumerationLiteral,
+    Generic,
+    Kind,
+    Label,
+    Linked,
+    Package,
+    Subprogram,
+    Subtype,
+    Type,
+)
 
 OVERLOADABLE = (Subprogram, EnumerationLiteral)
 OPERATOR_SYMBOLS = {
@@ -59,6 +70,7 @@ class Scope:
     used: frozenset[Entity] = frozenset()
     used_for_operators: frozenset[Entity] = frozenset()  # Also the packages of the types in `use type` clauses.
     private_parts: frozenset[Package] = frozenset()  # The packages whose private parts are visible.
+    formals: frozenset[Subtype] = frozenset()  # The formal types of the enclosing instances.
 
     path: str = ""  # The expanded name.
     prefix: str | None = ""  # What symbols begin with; None where declarations are local.
@@ -135,7 +147,7 @@ class Scope:
         self.used_for_operators |= other.used_for_operators
         self.private_parts |= other.private_parts
 
-    def lookup(self, name: str) -> list[Entity]:
+    def lookup(self, name: str, with_use: bool = True) -> list[Entity]:
         """What a direct name can denote: one entity, or any number of overloadable ones (RM 8.3, 8.4)."""
         units = self.withed.get(name)
         found: list[Entity] = []
@@ -144,11 +156,18 @@ class Scope:
         while scope:  # The translator's hottest loop, which is why it does not call `outward`.
             if units or name in scope.names:
                 for entity in scope.immediate(name, limit, units):
-                    if not isinstance(entity, OVERLOADABLE):
+                    if isinstance(entity, OVERLOADABLE):
+                        found.append(entity)
+                    elif not (found and isinstance(entity, Generic)):  # Its body sees it as a subprogram (RM 8.6(18)).
                         return without_homographs(found) or [entity]
-                    found.append(entity)
             limit, scope = scope.limit, scope.parent
-        return self.with_use_visible(name, without_homographs(found))
+        return self.with_use_visible(name, without_homographs(found)) if with_use else without_homographs(found)
+
+    def in_scope(self, name: str) -> list[Entity]:
+        """The declarations that `lookup` chooses from, including the hidden ones."""
+        units = self.withed.get(name)
+        found = [each for scope, limit in self.outward() for each in scope.immediate(name, limit, units)]
+        return found + self.with_use_visible(name, [])
 
     def immediate(self, name: str, limit: float, units: Iterable[tuple[Entity, Entity]] | None) -> list[Entity]:
         """This region's declarations of a name, newest first. Those of a library package include its children."""
@@ -180,6 +199,9 @@ class Scope:
 
     def encloses(self, entity: Entity) -> bool:
         return any(scope.owner is entity for scope, _ in self.outward())
+
+    def enclosing_packages(self) -> frozenset[Package]:
+        return frozenset(scope.owner for scope, _ in self.outward() if isinstance(scope.owner, Package))
 
 
 def without_homographs(entities: list[Entity]) -> list[Entity]:

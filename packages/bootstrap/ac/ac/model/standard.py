@@ -101,7 +101,7 @@ UNIVERSAL_INTEGER = Type("universal_integer", signed(64)).base
 UNIVERSAL_REAL = Type("universal_real", floating(18)).base
 NO_VALUE = Type("procedure call", Structure(Kind.PRIVATE)).base
 
-BOOLEAN = predefined("boolean", Structure(Kind.ENUMERATION, 8, 0, 1, ["false", "true"]))
+BOOLEAN = predefined("boolean", Structure(Kind.ENUMERATION, 8, 0, 1, ["false", "true"], is_boolean=True))
 FALSE, TRUE = ir.Literal(BOOLEAN, 0), ir.Literal(BOOLEAN, 1)
 BOOLEAN.type.primitives = [EnumerationLiteral("false", BOOLEAN, 0), EnumerationLiteral("true", BOOLEAN, 1)]
 for literal in BOOLEAN.type.primitives:

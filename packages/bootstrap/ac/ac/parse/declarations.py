@@ -19,6 +19,7 @@ def compilation(source: Source) -> tuple[syntax.Compilation, list[syntax.Item]]:
             context.append(with_clause(tokens) if tokens.next == "with" else declaration(tokens))
     if tokens.next == END:
         return syntax.Compilation(context, None), []
+    is_private = tokens.peek(-1) == "private"
     if tokens.accept("separate"):
         parenthesized(tokens)
     if tokens.next not in ("package", "procedure", "function", "generic"):
@@ -28,7 +29,7 @@ def compilation(source: Source) -> tuple[syntax.Compilation, list[syntax.Item]]:
     pragmas: list[syntax.Item] = []
     while tokens.next != END:
         pragmas.append(pragma(tokens))
-    return syntax.Compilation(context, unit), pragmas
+    return syntax.Compilation(context, unit, is_private), pragmas
 
 
 def unit_name(tokens: Tokens) -> str:
@@ -134,7 +135,7 @@ def package(tokens: Tokens, at: Position) -> syntax.Unit:
     is_body, identifier = tokens.accept("body"), unit_name(tokens)
     if tokens.accept("renames"):
         return renaming(tokens, at, identifier)
-    types.aspects(tokens)
+    aspects = types.aspects(tokens)
     tokens.expect("is")
     if tokens.accept("new"):
         return instance(tokens, at, identifier)
@@ -145,7 +146,7 @@ def package(tokens: Tokens, at: Position) -> syntax.Unit:
     visible = declarative_part(tokens)
     private = declarative_part(tokens) if tokens.accept("private") else []
     statements.end(tokens)
-    return syntax.Package(at, identifier, visible, private)
+    return syntax.Package(at, identifier, visible, private, aspects)
 
 
 def generic(tokens: Tokens, at: Position) -> syntax.Unit:

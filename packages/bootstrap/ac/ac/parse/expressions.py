@@ -34,9 +34,10 @@ def relation(tokens: Tokens) -> Expression:
 
 
 def raise_expression(tokens: Tokens) -> syntax.RaiseExpression:
+    at = tokens.at
     tokens.expect("raise")
     exception = None if tokens.next == ";" else name(tokens)
-    return syntax.RaiseExpression(exception, expression(tokens) if tokens.accept("with") else None)
+    return syntax.RaiseExpression(at, exception, expression(tokens) if tokens.accept("with") else None)
 
 
 def simple_expression(tokens: Tokens) -> Expression:

@@ -157,6 +157,7 @@ class Quantified(Expression):
 
 @dataclass
 class RaiseExpression(Expression):
+    at: Position
     exception: Expression | None
     message: Expression | None
 
@@ -209,6 +210,7 @@ class Components:
     items: list[Object]
     discriminant: str = ""
     variants: list[tuple[list[Expression], Components]] = field(default_factory=list)
+    pragmas: list[str] = field(default_factory=list)
 
 
 @dataclass
@@ -308,6 +310,7 @@ class Subprogram(Unit):
 class Package(Unit):
     visible: list[Item]
     private: list[Item]
+    aspects: Aspects
 
 
 @dataclass
@@ -370,6 +373,7 @@ class RecordClause(Item):
 class Compilation:
     context: list[Item]
     unit: Unit | None  # None in a file that has only `pragma No_Body`.
+    is_private: bool = False
 
 
 # Statements (RM 5)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from fractions import Fraction
 from typing import TypeVar
 
-from ac.errors import CompileError, Position, Source
+from ac.errors import CompileError, Position, Source, unsupported
 
 T = TypeVar("T")
 
@@ -24,7 +24,7 @@ END = "end of file"
 TOKEN = re.compile(
     r"""(?:\s+|--[^\n]*)*+
     ( [a-z]\w*
-    | \d[\d_]* (?: \#[\w.]+\# | \.\d[\d_]* )? (?: e[+-]?\d+ )?
+    | \d[\d_]* (?: \#[\w.]+\# | \.\d[\d_]* )? (?: e[+-]?\d[\d_]* )?
     | "(?:[^"\n]|"")*"
     | (?<![\w)])'.'
     | => | \.\. | \*\* | := | /= | >= | <= | << | >> | <> | . | \Z
@@ -94,6 +94,8 @@ class Tokens:
                 raise self.expected(token)
 
     def expected(self, what: str) -> CompileError:
+        if self.next in ("!", "%") or self.next == ":" and self.peek(-1)[0].isdigit():  # As in 16:FF: (RM J.2).
+            return unsupported("replacement character", self.at)
         return CompileError(f"expected {what}, found {self.next}", self.at)
 
     def at_identifier(self) -> bool:

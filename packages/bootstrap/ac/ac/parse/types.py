@@ -44,7 +44,12 @@ def indication(tokens: Tokens) -> syntax.Expression:
     skip_null_exclusion(tokens)
     if tokens.next == "access":
         return access(tokens)
-    return array(tokens) if tokens.next == "array" else range_from(tokens, name(tokens))
+    if tokens.next == "array":
+        return array(tokens)
+    mark = name(tokens)
+    if tokens.next in ("digits", "delta"):
+        raise unsupported("digits or delta constraint", tokens.at)
+    return range_from(tokens, mark)
 
 
 def access(tokens: Tokens) -> syntax.Access:
@@ -143,7 +148,7 @@ def components(tokens: Tokens) -> syntax.Components:
     result = syntax.Components([])
     while tokens.next not in ("end", "when"):
         if tokens.next == "pragma":
-            pragma(tokens)
+            result.pragmas.append(pragma(tokens).name)
             continue
         if tokens.accept("case"):
             result.discriminant = tokens.identifier()
