@@ -126,6 +126,14 @@ fn arg(parser: &Parser<'_>, word: &Word) -> Result<Arg, Error> {
         Some(at) => (word.slice(0..at), Some(parser.checked(word.slice_from(at + 1))?)),
         None => (word.clone(), None),
     };
+    if parser.is_application {
+        // Docker takes any word for a name, even those of a remark behind the argument. It also removes quotes from
+        // the name and expands it, which matters only if it gets a value.
+        let unquoted = name.text.replace(['"', '\''], "");
+        if !unquoted.is_empty() && (default.is_none() || !unquoted.contains(['$', parser.lines.escape])) {
+            return Ok(Arg { span: word.span(), name: unquoted, default });
+        }
+    }
     let is_name = name.text.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
         && name.text.bytes().all(|c| c.is_ascii_alphanumeric() || c == b'_');
     if !is_name {
