@@ -53,6 +53,12 @@ const WHITEOUT: &[u8] = b".wh.";
 /// A directory that hides all that lower layers have at its place.
 const OPAQUE: &[u8] = b".wh..wh..opq";
 
+/// Whether a path is one of the records that aufs, Docker's first storage driver, keeps at the top of a layer.
+/// They are not files of the image, but a hard link may get its content from one.
+pub fn is_aufs_record(path: &[u8]) -> bool {
+    path.starts_with(b".wh..wh.") && path != OPAQUE
+}
+
 #[cfg(test)]
 mod disk_tests;
 #[cfg(test)]

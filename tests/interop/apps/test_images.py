@@ -196,6 +196,13 @@ class Images(ApplicationTest):
         self.write("Dockerfile", f"FROM {self.registry(lambda _: 401)}@{sha256(b'')}\n")
         self.assertIn("skopeo login 127.0.0.1:", self.cairn("build", ".", status=1))
 
+    def test_an_image_from_aufs_keeps_its_files_and_loses_that_drivers_records(self) -> None:
+        image = self.image(layer(".wh..wh.aufs=", ".wh..wh.plnk/1.2=text", "a<.wh..wh.plnk/1.2", "b=1"))
+        self.write("Dockerfile", f"FROM localhost/a/b@{image['digest']}\n")
+        self.environment["CAIRN_IMAGES"] = "layout"
+        out = self.files()
+        self.assertEqual((sorted(os.listdir(out)), (out / "a").read_text()), (["a", "b"], "text"))
+
     def test_a_layout_with_other_builders_oddities_can_be_a_build_context(self) -> None:
         lower = layer("a/x=1", "a/y=2", "usr/lib/z=3")
         upper = layer(

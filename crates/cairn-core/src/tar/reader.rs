@@ -4,7 +4,7 @@ use std::io::{self, Read};
 
 use super::archive::{self, Records, Sparse};
 use super::rules::{Rules, lossy};
-use super::{BLOCK, Entry, Kind, OPAQUE, Violation, WHITEOUT, header};
+use super::{BLOCK, Entry, Kind, OPAQUE, Violation, WHITEOUT, header, is_aufs_record};
 
 /// Longest set of PAX records or GNU long name, in bytes; as in Go.
 const MAX_RECORDS: u64 = 1 << 20;
@@ -106,6 +106,7 @@ impl<R: Read> Reader<R> {
     }
 
     /// A reader for the layers of any builder: an archive whose extended attributes are skipped.
+    /// It also gives [the records of aufs](is_aufs_record), which no writer accepts.
     pub fn foreign(source: R) -> Reader<R> {
         Reader { is_foreign: true, ..Reader::new(source, Strictness::Archive) }
     }
@@ -142,7 +143,7 @@ impl<R: Read> Reader<R> {
             };
             if self.has_rules() {
                 self.rules.admit(&entry)?;
-            } else {
+            } else if !(self.is_foreign && is_aufs_record(&entry.path)) {
                 Rules::check(&entry)?;
             }
             // Writing the entry again and comparing the bytes catches every other spelling, without a list of them.
@@ -241,7 +242,8 @@ impl<R: Read> Reader<R> {
         if self.is_foreign && name == OPAQUE && kind == (Kind::File { size: 0 }) {
             return Ok(None);
         }
-        let (path, kind) = deletion(name, kind, self.is_foreign);
+        let is_record = self.is_foreign && is_aufs_record(&name);
+        let (path, kind) = if is_record { (name, kind) } else { deletion(name, kind, self.is_foreign) };
         let mode = self.octal("mode", &block[100..108])?;
         // Old engines put the file type into the mode, too.
         let type_bits = if self.accept == Strictness::Canonical { 0 } else { 0o170000 };

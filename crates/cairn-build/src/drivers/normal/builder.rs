@@ -9,7 +9,7 @@ use std::io::{self, BufWriter, Read};
 use cairn_core::digest;
 use cairn_core::image::Layer;
 use cairn_core::store::Store;
-use cairn_core::tar::{Entry, Kind, order};
+use cairn_core::tar::{Entry, Kind, is_aufs_record, order};
 
 use super::{Content, Node, NormalError, write};
 
@@ -135,6 +135,7 @@ impl<'a> Builder<'a> {
     /// Stores the layer. What is added afterwards goes into the next one.
     pub fn finish_layer(&mut self) -> Result<Layer, NormalError> {
         let mut nodes: Vec<Node> = std::mem::take(&mut self.nodes).into_values().collect();
+        nodes.retain(|node| !is_aufs_record(&node.entry.path));
         nodes.sort_by(|a, b| order(&a.entry.path, &b.entry.path));
         let directories = nodes.iter().map(|node| &node.entry).filter(|entry| entry.kind == Kind::Dir);
         self.directories.extend(directories.map(|entry| (entry.path.clone(), entry.clone())));
