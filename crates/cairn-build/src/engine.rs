@@ -274,6 +274,10 @@ impl Engine {
     fn estimate_key(&self, what: &str) -> Digest {
         let mut key = crate::steps::Key::new("estimate");
         key.text(what).platform(self.tree.platform);
+        // Most applications have the same name. One is the only package of its tree.
+        if let Some(only) = self.tree.packages.values().next().filter(|first| first.application.is_some()) {
+            key.bytes(only.dir.as_os_str().as_encoded_bytes());
+        }
         key.finish()
     }
 }

@@ -23,6 +23,7 @@ pub(super) fn remember(package: &Package<'_>, steps: &[Digest]) -> Result<(), Er
     let (store, source) = (&package.engine.store, package.source);
     let mut roots =
         vec![BuildRecord::key(&package.definition), super::measured::times_key(&package.definition)];
+    roots.push(package.engine.estimate_key(source.name.as_str()));
     roots.extend(steps.iter().chain(source.needs.sources.keys()));
     roots.extend(source.pins().flat_map(|(_, pin)| [pin, pinned::key(&pin, source.platform())]));
     roots.extend(package.input_layers()?.iter().map(Trees::layer_key));
