@@ -59,7 +59,7 @@ pub use parent::end_with_parent;
 pub use probe::{Check, probe, probe_emulation};
 pub use remedy::ANOTHER_DISK;
 pub use request::{Conditions, Emulation, Limits, LowerMetadata, Mount, Request};
-pub use run::run;
+pub use run::{run, run_watched};
 pub use single_uid::drop_single_uid_root;
 pub use sys::reset_sigchld;
 

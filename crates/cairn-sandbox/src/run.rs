@@ -49,6 +49,15 @@ const NAMESPACES: i32 = libc::CLONE_NEWNS
 /// [`Error`] when the command could not be started. A command that fails is an
 /// [`Outcome`].
 pub fn run(request: &Request) -> Result<Outcome, Error> {
+    run_watched(request, &|_| {})
+}
+
+/// The same, and calls `on_network` with the address as soon as a command without a network first tries to use one.
+///
+/// # Errors
+///
+/// As for [`run`].
+pub fn run_watched(request: &Request, on_network: &dyn Fn(&str)) -> Result<Outcome, Error> {
     let place = Workplace::new(&request.work, &request.mounts)?;
     let (ours, theirs) = socketpair(AddressFamily::UNIX, SocketType::SEQPACKET, SocketFlags::CLOEXEC, None)
         .map_err(|errno| isolation("make a socket", errno))?;
@@ -59,11 +68,11 @@ pub fn run(request: &Request) -> Result<Outcome, Error> {
     }
     let log = Log::new(request, &mut plan)?;
     if !request.network {
-        return carry_out(plan, request, ours, log);
+        return carry_out(plan, request, ours, log, on_network);
     }
     crate::network::serve(|socket| {
         plan.network = Some(socket);
-        carry_out(plan, request, ours, log)
+        carry_out(plan, request, ours, log, on_network)
     })
 }
 
@@ -72,6 +81,7 @@ fn carry_out(
     request: &Request,
     ours: OwnedFd,
     mut log: Option<Log<'_>>,
+    on_network: &dyn Fn(&str),
 ) -> Result<Outcome, Error> {
     // Kept until init is gone. Without one, init still counts.
     let group = plan.needs_group().then(|| Group::new(request.limits.processes)).flatten();
@@ -79,7 +89,7 @@ fn carry_out(
     let init = start(&mut plan, &ours)?;
     // The other end must close when init ends.
     drop(plan);
-    let heard = listen(&init, ours.as_fd(), request, &mut log);
+    let heard = listen(&init, ours.as_fd(), request, &mut log, on_network);
     let usage = sys::usage_at_exit(&init).ok();
     let ended = waitid(WaitId::PidFd(init.as_fd()), WaitIdOptions::EXITED);
     // Now nobody is left who could write.
@@ -142,6 +152,7 @@ fn listen(
     socket: BorrowedFd<'_>,
     request: &Request,
     log: &mut Option<Log<'_>>,
+    on_network: &dyn Fn(&str),
 ) -> Result<Heard, Error> {
     let mut heard = Heard::default();
     let mut reports = Messages::new();
@@ -154,7 +165,13 @@ fn listen(
             return Ok(heard);
         }
         match reports.next(socket) {
-            Ok(Some(report)) => heard.take(report, request),
+            Ok(Some(report)) => {
+                let is_first = heard.tried.is_none();
+                heard.take(report, request);
+                if is_first && let Some(Violation::Network(to)) = &heard.tried {
+                    on_network(to);
+                }
+            }
             Ok(None) => return Ok(heard),
             Err(errno) => {
                 let _ = pidfd_send_signal(init, Signal::KILL);
@@ -408,7 +425,7 @@ mod tests {
                 .expect("a socket pair can always be had");
         let mut plan = Plan::new(&request, &workplace, theirs).expect("the request is sound");
         plan.pid_max = None;
-        let outcome = carry_out(plan, &request, ours, None).expect("the bomb starts");
+        let outcome = carry_out(plan, &request, ours, None, &|_| {}).expect("the bomb starts");
         drop((workplace, place));
         std::fs::remove_dir(&dir).expect("it is empty again");
         assert_eq!(outcome.reason, Some(Violation::ProcessLimit(200)));

@@ -30,6 +30,7 @@ pub struct CallHandler<'a> {
     plan: &'a Plan,
     proc: BorrowedFd<'a>,
     noted: Noted,
+    has_told_address: bool,
     listing: Listing,
     owners: Owners<'a>,
     priorities: Priorities<'a>,
@@ -58,6 +59,7 @@ impl<'a> CallHandler<'a> {
             plan,
             proc,
             noted: Noted::Nothing,
+            has_told_address: false,
             listing: Listing::default(),
             owners: Owners::new(plan, proc),
             priorities: Priorities::new(proc),
@@ -185,6 +187,10 @@ impl<'a> CallHandler<'a> {
         let read = sys::read_memory(call.pid, address, &mut bytes[..length]);
         if read.is_ok() && is_outside(&bytes) {
             self.noted = Noted::Address(bytes);
+            // The first is told at once, because programs keep trying for minutes.
+            if !std::mem::replace(&mut self.has_told_address, true) {
+                Message::Address { bytes: &bytes }.send(&self.plan.report);
+            }
         }
     }
 

@@ -239,7 +239,7 @@ impl Build<'_> {
         at: CurrentStep<'_>,
         request: &cairn_sandbox::Request,
     ) -> Result<Outcome, Cause> {
-        let mut outcome = cairn_sandbox::run(request)?;
+        let mut outcome = cairn_sandbox::run_watched(request, &|to| self.warn_of_network(at, to))?;
         // In a package they stay an error, because what they have written by now depends on timing.
         if self.package.source.application.is_some()
             && let Some(Violation::LeftProcesses(names)) = &outcome.reason
@@ -252,6 +252,20 @@ impl Build<'_> {
             outcome.reason = None;
         }
         Ok(outcome)
+    }
+
+    /// A package with a recorded digest is known to do without the network, and tests try it on purpose.
+    fn warn_of_network(&self, at: CurrentStep<'_>, to: &str) {
+        let name = self.package.name;
+        let remedy = match self.package.source.application {
+            Some(_) => "mount a lock file, or add --allow-network",
+            None if name.is_test() || self.package.engine.recorded(name).is_some() => return,
+            None => "fetch with ADD --checksum",
+        };
+        self.package.warn(format!(
+            "{} tried to reach {to}, but has no network, and may keep trying. If it needs to download, {remedy}",
+            self.place(at)
+        ));
     }
 
     /// Makes what the writable mounts bind.
