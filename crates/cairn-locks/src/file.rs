@@ -11,7 +11,7 @@ use cairn_core::platform::Platform;
 use cairn_core::tree::read_text;
 use cairn_core::url::is_url;
 
-use super::{Attempt, go};
+use super::{Attempt, go, npm};
 
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Format {
@@ -94,6 +94,7 @@ impl<'a> LockFile<'a> {
     /// their signatures: raise it only for the formats whose images change.
     pub fn pin(&self, platform: Platform) -> Digest {
         let mut key = Key::new(match self.format {
+            Format::Npm if npm::has_nested_archives(&self.text) => "lock file 2",
             Format::Cargo | Format::Npm => "lock file 1",
             _ => "lock file 2",
         });

@@ -97,6 +97,40 @@ class Npm(Node):
         self.call("npm", "ci", "--offline")
         self.assert_same()
 
+    def publish_with(self, name: str, files: dict[str, object], **keys: object) -> None:
+        files = {"package.json": {"name": name, "version": "1.0.0", **keys}} | files
+        content = tarball("package", {path: json.dumps(value) for path, value in files.items()})
+        publish(self.public, name, "1.0.0", content, **keys)
+        self.needs[name] = "1"
+
+    def test_shrinkwrap_files_and_bundles_install_offline(self) -> None:
+        release = json.loads(self.public.files["/names"])["versions"]["1.0.0"]["dist"]
+        locked = {"version": "1.0.0", "resolved": release["tarball"], "integrity": release["integrity"]}
+        needs = {"dependencies": {"names": "*"}}
+        shrinkwrap = {"lockfileVersion": 3, "packages": {"": needs, "node_modules/names": locked}}
+        self.publish_with("wrapped", {"npm-shrinkwrap.json": shrinkwrap}, _hasShrinkwrap=True, **needs)
+        inner = {"node_modules/unpublished/package.json": {"name": "unpublished", "version": "1.0.0"}}
+        self.publish_with("full", inner, dependencies={"unpublished": "1"}, bundleDependencies=["unpublished"])
+        self.publish_with("empty", {}, dependencies={"left-out": "1"}, bundleDependencies=["left-out"])
+        self.publish_with("left-out", {})
+        self.manifest["bundleDependencies"] = ["@types/web"]
+        self.write("package.json", json.dumps(self.manifest))
+        self.call("npm", "install", "--package-lock-only")
+        # These are the entries that npm writes for bundles if it has seen their packages elsewhere.
+        lock = json.loads(self.read("package-lock.json"))
+        entry = lock["packages"]["node_modules/left-out"] | {"inBundle": True}
+        lock["packages"]["node_modules/empty/node_modules/left-out"] = entry
+        lock["packages"]["node_modules/full/node_modules/unpublished"]["integrity"] = "sha512-AAAA"
+        self.write("package-lock.json", json.dumps(lock))
+        self.call("npm", "ci")
+        self.expected = self.take_installed()
+        out = self.go_offline()
+        self.assertIn("wrapped has its own npm-shrinkwrap.json", self.said)
+        self.write("package-lock.json", (out / "package-lock.json").read_text().replace("file:/npm", f"file:{out}"))
+        self.call("npm", "cache", "add", *out.glob("urls/*"))
+        self.call("npm", "ci", "--offline")
+        self.assert_same()
+
     def test_a_package_from_git_is_refused_by_name(self) -> None:
         package = {"version": "1.0.0", "resolved": f"git+{self.public.url}/a.git#0", "integrity": "sha512-AAAA"}
         self.write("package-lock.json", json.dumps({"packages": {"node_modules/forked": package}}))

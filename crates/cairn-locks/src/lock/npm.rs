@@ -27,8 +27,12 @@ pub struct Module {
     #[serde(deserialize_with = "or_default")]
     pub integrity: String,
     link: bool,
+    /// A package above it, or the project itself, lists it among its `bundleDependencies`.
     #[serde(rename = "inBundle", alias = "bundled")]
-    bundled: bool,
+    pub bundled: bool,
+    /// Its archive has a lock file of its own, which npm follows for all packages below it.
+    #[serde(rename = "hasShrinkwrap")]
+    pub has_shrinkwrap: bool,
     dev: bool,
     pub optional: bool,
     /// The systems and processors that it is for; `None` for all.
@@ -109,6 +113,11 @@ impl Module {
     /// Whether it is downloaded by itself: it is neither a link nor part of another archive.
     pub fn has_archive(&self) -> bool {
         !self.link && !self.bundled
+    }
+
+    /// Its path inside `other`, if it is installed there.
+    pub fn below(&self, other: &Module) -> Option<&str> {
+        self.path.strip_prefix(&other.path)?.strip_prefix('/')
     }
 
     /// Its file in the registry.
