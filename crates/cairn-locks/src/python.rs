@@ -181,6 +181,23 @@ fn warn(plan: &Plan, files: &Files, downloader: &Downloader<'_>, mount: &mut Mou
             }
         }
     }
+    let is_in_main = |position| plan.main.choice(PALLET).is_some_and(|main| main.contains_key(position));
+    for (name, list) in &plan.others {
+        let positions = list.choice(PALLET).into_iter().flat_map(|choice| choice.keys());
+        for position in positions.filter(|position| !is_in_main(position)) {
+            let (release, files) = (&plan.releases[*position], &files[position]);
+            let is_installable = |file: &File| {
+                !is_supported || !file.name.ends_with(".whl") || files::is_wheel_for(&file.name, PALLET)
+            };
+            let needs_file = matches!(release.origin, Origin::Index(_) | Origin::Archive { .. });
+            if needs_file && !files.iter().any(is_installable) {
+                mount.warn(format!(
+                    "{} has no wheel for {python} on musl, and no source archive, so pip cannot install {name}.txt",
+                    title(release)
+                ));
+            }
+        }
+    }
 }
 
 fn title(release: &Release) -> String {

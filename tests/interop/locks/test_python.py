@@ -224,6 +224,16 @@ class Python(LockTest):
         for _ in "fetched", "cached":
             self.assertRegex(self.cairn("build", "."), "fast==1 has no wheel .* cffi.* C compiler")
 
+    def test_a_group_that_cannot_be_installed_on_musl_is_named_before_the_build(self) -> None:
+        file = f"fast-1-cp313-cp313-manylinux1_{platform.machine()}.whl"
+        self.write(
+            "pylock.toml",
+            'lock-version = "1.0"\ndependency-groups = ["dev"]\n[[packages]]\nname = "fast"\nversion = "1"\n'
+            'marker = "\'dev\' in dependency_groups"\n'
+            f'wheels = [{{name = "{file}", url = "{self.public.url}/{file}", hashes.sha256 = "{"0" * 64}"}}]\n',
+        )
+        self.assertRegex(self.cairn("build", "."), "fast==1 has no wheel .* cannot install group-dev.txt")
+
     def test_a_file_that_cannot_be_honoured_is_refused(self) -> None:
         self.write("../outside.whl", "")
         for file, text, message in [
