@@ -1,12 +1,12 @@
 //! What all templates share: escaping, badges, sentences and sizes.
 
 use askama::filters::Escaper;
-use cairn_core::text::is_visible;
 use cairn_trust::verdict::Verdict;
 use std::fmt;
 
-/// The escaper of every template (`askama.toml`). It also spells out characters that would hide text, change its
-/// direction, or act on a terminal when they are pasted.
+/// The escaper of every template (`askama.toml`). It also spells out characters that would change the
+/// direction of text, or act on a terminal when they are pasted. Joiners and other invisible marks stay, because
+/// many scripts and emoji are written with them.
 #[derive(Clone, Copy)]
 pub struct VisibleHtml;
 
@@ -18,14 +18,16 @@ impl Escaper for VisibleHtml {
             '>' => out.write_str("&gt;"),
             '"' => out.write_str("&quot;"),
             '\'' => out.write_str("&#39;"),
-            // No-break, thin and wide spaces are ordinary in prose.
-            '\n' | '\t' | '\u{a0}' | '\u{2000}'..='\u{200a}' | '\u{202f}' | '\u{3000}' => {
-                out.write_char(letter)
-            }
-            _ if is_visible(letter) => out.write_char(letter),
-            _ => write!(out, "{}", letter.escape_default()),
+            '\n' | '\t' => out.write_char(letter),
+            _ if letter.is_control() || sets_direction(letter) => write!(out, "{}", letter.escape_default()),
+            _ => out.write_char(letter),
         })
     }
+}
+
+/// Unicode's `Bidi_Control`, and the separators of lines and paragraphs, which end its effect.
+fn sets_direction(letter: char) -> bool {
+    matches!(letter, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 
 /// The CSS classes of a verdict's badge.
@@ -75,7 +77,10 @@ mod tests {
             VisibleHtml.write_escaped_str(&mut page, text).expect("a string takes everything");
             page
         };
-        assert_eq!(escape("Acme\u{a0}images"), "Acme\u{a0}images");
+        for prose in ["Acme\u{a0}images", "نرم\u{200c}افزار", "👩\u{200d}💻", "❤\u{fe0f}", "Ab\u{ad}bild"]
+        {
+            assert_eq!(escape(prose), prose);
+        }
         assert_eq!(escape("<b onclick='x'>&\""), "&lt;b onclick=&#39;x&#39;&gt;&amp;&quot;");
         assert_eq!(escape("a\u{202e}b\u{1b}[2J"), "a\\u{202e}b\\u{1b}[2J");
     }
