@@ -108,7 +108,16 @@ impl Fetcher {
         self.fetch_also(location, &[], checksum, into, progress)
     }
 
-    /// The same with `more` places, as if the table of mirrors had them.
+    /// Takes the bytes from one of the user's directories on this machine, and says whether one had them.
+    pub fn fetch_local(&self, location: &str, checksum: &Digest, into: &Path) -> bool {
+        let part = part_path(into);
+        let mut files = self.directories.iter().flat_map(|directory| files_in(directory, location, checksum));
+        files.any(|file| {
+            self.attempt(&file, checksum, &part, &mut |_| {}).is_ok() && fs::rename(&part, into).is_ok()
+        })
+    }
+
+    /// The same as [`Fetcher::fetch`] with `more` places, as if the table of mirrors had them.
     pub(crate) fn fetch_also(
         &self,
         location: &str,
@@ -182,11 +191,7 @@ impl Fetcher {
         for directory in &self.directories {
             match directory.to_str().filter(|directory| is_http(directory)) {
                 Some(base) => places.push(Location::Http(by_hash(base), Named::ByUser)),
-                None => {
-                    let files =
-                        [checksum.hex(), file_name(location).to_owned()].map(|name| directory.join(name));
-                    places.extend(files.into_iter().filter(|file| file.is_file()).map(Location::File));
-                }
+                None => places.extend(files_in(directory, location, checksum)),
             }
         }
         places.push(Location::parse(location, Named::ByDefinition));
@@ -286,6 +291,12 @@ impl Fetcher {
     fn http(&self) -> &http::Client {
         self.http.get_or_init(http::Client::default)
     }
+}
+
+/// The files in a directory that may be a source: under its hash, or under its own name.
+fn files_in(directory: &Path, location: &str, checksum: &Digest) -> impl Iterator<Item = Location> + use<> {
+    let files = [checksum.hex(), file_name(location).to_owned()].map(|name| directory.join(name));
+    files.into_iter().filter(|file| file.is_file()).map(Location::File)
 }
 
 /// One place to look in.

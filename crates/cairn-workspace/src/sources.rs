@@ -38,11 +38,9 @@ impl Workspace {
     /// It knows `$CAIRN_SOURCES`, `mirrors.tsv`, and the mirrors of registries.
     pub fn fetcher(&self) -> Result<&Arc<Fetcher>> {
         once(&self.parts.fetcher, || {
-            let directories =
-                std::env::var_os("CAIRN_SOURCES").map(|list| directories(&list)).unwrap_or_default();
             let (mirrors, settings, ui) = (self.mirrors()?, settings::mirrors()?, self.ui.clone());
             let set = |variable: &str| settings.get(variable).cloned();
-            let mut fetcher = Fetcher::new(directories, mirrors, set(DEBIAN_MIRROR));
+            let mut fetcher = Fetcher::new(user_directories(), mirrors, set(DEBIAN_MIRROR));
             fetcher.tree = self.root()?.to_owned();
             fetcher.registries = Registry::ALL
                 .into_iter()
@@ -141,7 +139,14 @@ impl StoreSources {
         told: &mut dyn FnMut(u64, Option<u64>),
     ) -> std::result::Result<(), SourceError> {
         let Some(fetcher) = &self.fetcher else {
-            let message = format!("{source} ({checksum}) is not in the store, and --offline was given");
+            let local = Fetcher::new(user_directories(), Mirrors::default(), None);
+            if local.fetch_local(&source.to_string(), checksum, into) {
+                return Ok(());
+            }
+            let mut message = format!("{source} ({checksum}) is not in the store, and --offline was given");
+            if !local.directories.is_empty() {
+                message += "; no directory on this machine in CAIRN_SOURCES has it either";
+            }
             return Err(SourceError { message, wrong_hash: false, offline: true });
         };
         fetcher
@@ -158,6 +163,10 @@ impl StoreSources {
     fn fail(message: String, wrong_hash: bool) -> SourceError {
         SourceError { message, wrong_hash, offline: false }
     }
+}
+
+fn user_directories() -> Vec<PathBuf> {
+    std::env::var_os("CAIRN_SOURCES").map(|list| directories(&list)).unwrap_or_default()
 }
 
 /// The parts between colons; those of `https://HOST:PORT/DIRECTORY` belong together.
