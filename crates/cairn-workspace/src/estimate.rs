@@ -94,6 +94,11 @@ impl Tasks {
         }
     }
 
+    /// Whether a running package has taken longer than its estimate, so that [`Tasks::left`] is only the least.
+    pub fn is_overdue(&self, spent: impl Fn(&Name) -> f64) -> bool {
+        self.tasks.iter().any(|task| task.seconds.is_some_and(|seconds| spent(&task.name) > seconds))
+    }
+
     /// Seconds until all is done: all work divided by the jobs, but no less than the longest
     /// chain of packages that wait for each other. `spent` has what running ones took so far.
     pub fn left(&self, spent: impl Fn(&Name) -> f64) -> f64 {
@@ -135,6 +140,8 @@ mod tests {
         assert_eq!(apart.left(|_| 0.0), 20.0);
         apart.end(&"core/a".parse().expect("a good name"));
         assert_eq!(apart.left(|name| if name.base() == "b" { 4.0 } else { 0.0 }), 13.0);
+        assert!(!apart.is_overdue(|name| if name.base() == "b" { 4.0 } else { 0.0 }));
+        assert!(apart.is_overdue(|name| if name.base() == "b" { 11.0 } else { 0.0 }));
         let chain = vec![task("a", Some(10.0), &[]), task("b", Some(10.0), &[0]), task("c", None, &[1])];
         let chain = Tasks { tasks: chain, jobs: 2 };
         assert_eq!((chain.left(|_| 0.0), chain.unknown()), (20.0, 1));

@@ -282,8 +282,11 @@ impl State {
         let spent = |name: &Name| self.running.get(name).map_or(0.0, |r| r.since.elapsed().as_secs_f64());
         let left = self.tasks.left(spent);
         let mut parts = vec![format!("  {} of {} packages", self.done, self.tasks.count())];
-        if left > 0.0 {
-            parts.push(format!("about {} left", duration(left)));
+        match (self.tasks.is_overdue(spent), left > 0.0) {
+            (true, true) => parts.push(format!("slower than expected, over {} left", duration(left))),
+            (true, false) => parts.push("slower than expected".to_owned()),
+            (false, true) => parts.push(format!("about {} left", duration(left))),
+            (false, false) => {}
         }
         if self.tasks.unknown() > 0 {
             parts.push(format!("{} never timed", self.tasks.unknown()));
