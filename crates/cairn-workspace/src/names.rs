@@ -1,12 +1,16 @@
 //! The ways to name a package: `core/gcc`, `core-gcc` as in file names, `packages/core/gcc/` as a
-//! shell completes it, and `gcc`. An application is named by its directory.
+//! shell completes it, `gcc`, `localhost/core/gcc:15.2.0` as its image is called, and `golang` as Docker's official
+//! image is. An application is named by its directory.
 
 use crate::{Application, Workspace};
+use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::graph;
+use cairn_core::layout::{self, LOCAL};
+use cairn_core::reference::Reference;
 use cairn_core::text::count;
-use cairn_core::tree::{Name, RECIPE, Tree};
-use std::collections::BTreeSet;
+use cairn_core::tree::{Configs, Name, RECIPE, Tree};
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Packages that are ready to run: a short name means one of them first.
@@ -17,6 +21,25 @@ const OLDER_THAN_PALLET: [&str; 2] = ["caddy", "haproxy"];
 
 /// Lists of sources, named after their program: a short name means one of them last.
 const SOURCES: [&str; 2] = ["crates", "modules"];
+
+/// Docker's official images whose pallet has another name, and that name.
+pub const OFFICIAL: [(&str, &str); 6] = [
+    ("alpine busybox debian ubuntu", "base"),
+    ("amazoncorretto eclipse-temurin maven openjdk", "java"),
+    ("buildpack-deps", "gcc"),
+    ("golang", "go"),
+    ("postgres", "postgresql"),
+    ("r-base", "r"),
+];
+
+/// Other names that people try. They are only suggested, because they may mean something else.
+const RELATED: [(&str, &str); 5] = [
+    ("apache apache2", "httpd"),
+    ("jdk", "java"),
+    ("mysql", "mariadb"),
+    ("nodejs", "node"),
+    ("python3", "python"),
+];
 
 /// Finds what a command's operands name in a tree.
 #[derive(Clone, Copy)]
@@ -35,6 +58,14 @@ impl Workspace {
         Lookup { workspace: self, tree }
     }
 
+    /// Whether an operand is `NAME:STAGE`, as opposed to a package with or without its version.
+    pub fn names_stage(&self, operand: &str) -> bool {
+        // An application must not be read before the command has noted its outputs.
+        let has_stage =
+            || self.lookup().and_then(|all| all.find_stage(operand)).is_ok_and(|found| found.1.is_some());
+        self.resolve(operand).contains(':') && (self.application().is_some() || has_stage())
+    }
+
     /// An operand as `NAME`, `NAME:STAGE` or `NAME@DIGEST`, even if it has the application's directory for a name.
     pub fn resolve(&self, operand: &str) -> String {
         let Some(Application { name, spellings, .. }) = self.application() else { return operand.to_owned() };
@@ -50,17 +81,55 @@ impl Workspace {
 impl Lookup<'_> {
     /// The package that an operand names. Its definition must be readable.
     pub fn find(self, operand: &str) -> Result<Name> {
-        let name = find(self.tree, &self.workspace.resolve(operand))?;
-        require_readable(self.tree, &name)?;
-        Ok(name)
+        match self.find_stage(operand)? {
+            (name, None) => Ok(name),
+            (name, Some(stage)) => Err(Failure::usage(format!("{stage} is not the version of {name}"))
+                .hint(format!("this command takes a whole package: write {name}"))),
+        }
     }
 
-    /// `NAME` or `NAME:STAGE`.
+    /// `NAME` or `NAME:STAGE`. A tag or digest may follow the name instead, if it is that of the current image.
     pub fn find_stage(self, operand: &str) -> Result<(Name, Option<String>)> {
-        Ok(match self.workspace.resolve(operand).split_once(':') {
-            Some((name, stage)) => (self.find(name)?, Some(stage.to_owned())),
-            None => (self.find(operand)?, None),
-        })
+        let mut image = Reference::parse(&self.workspace.resolve(operand))?;
+        let name = self.package_of(&image)?;
+        require_readable(self.tree, &name)?;
+        let is_name = image.digest.is_none() && image.host().is_none();
+        if let Some(stage) = image.tag.take_if(|tag| is_name && self.is_stage(&name, tag)) {
+            return Ok((name, Some(stage)));
+        }
+        if image.tag.is_some() || image.digest.is_some() {
+            let labels = Configs::new(self.tree).of(&name).labels;
+            let version = labels.get("org.opencontainers.image.version").map_or("", String::as_str);
+            let recorded = self.workspace.digests()?.get(&name).map(|entry| entry.image);
+            require_current(&name, &image, &layout::tag(version), recorded)?;
+        }
+        Ok((name, None))
+    }
+
+    /// Somebody else's image of the same name is only ours if its digest says so.
+    fn package_of(self, image: &Reference) -> Result<Name> {
+        let found = find(self.tree, &image.repository);
+        if found.is_ok() || matches!(image.host(), None | Some("localhost")) {
+            return found;
+        }
+        let readings = image.readings().into_iter().map(|(_, name)| name.to_string());
+        let last = image.repository.rsplit('/').next().map(str::to_owned);
+        match readings.chain(last).find_map(|text| find(self.tree, &text).ok()) {
+            Some(name) if image.digest.is_some() => Ok(name),
+            Some(name) => Err(Failure::usage(format!("{} is not a package of this tree", image.repository))
+                .hint(format!("did you mean {name}?"))),
+            None => found,
+        }
+    }
+
+    /// Whether the word after the colon is meant as a stage, even as one that is misspelt.
+    fn is_stage(self, name: &Name, word: &str) -> bool {
+        let stages = &self.tree.packages[name].recipe.stages;
+        let is_tag = word == "latest" || word.starts_with(|c: char| c.is_ascii_digit());
+        self.workspace.application().is_some()
+            || word.parse().is_ok_and(|number: usize| number < stages.len())
+            || stages.iter().any(|stage| stage.name.as_deref() == Some(word))
+            || !is_tag
     }
 
     pub fn find_all(self, operands: &[String]) -> Result<Vec<Name>> {
@@ -82,6 +151,29 @@ impl Lookup<'_> {
             |name: &&Name| tree.broken.is_empty() || graph::order(tree, std::slice::from_ref(*name)).is_ok();
         Ok(all.filter(sound).cloned().collect())
     }
+}
+
+/// Refuses a tag or digest that asks for another image than the current one. `3.13` asks for any `3.13.N`.
+fn require_current(name: &Name, image: &Reference, version: &str, current: Option<Digest>) -> Result<()> {
+    let fits = |tag: &str| tag == "latest" || format!("{version}.").starts_with(&format!("{tag}."));
+    let what = match (&image.tag, image.digest) {
+        (_, Some(digest)) if current != Some(digest) => {
+            format!("{digest} is not the current image of {name}")
+        }
+        (Some(tag), None) if !fits(tag) => format!("{name} has version {version}, not {tag}"),
+        _ => return Ok(()),
+    };
+    Err(Failure::usage(what).hint(format!("for the current image, write only {name}")))
+}
+
+/// What people who look for this package may call it instead, separated by spaces.
+pub fn other_names(name: &Name) -> impl Iterator<Item = &'static str> {
+    let is_ours = |ours: &str| name.group() == READY && name.base().split('-').next() == Some(ours);
+    OFFICIAL.into_iter().chain(RELATED).filter(move |(_, ours)| is_ours(ours)).map(|(theirs, _)| theirs)
+}
+
+fn translate(table: &[(&str, &'static str)], text: &str) -> Option<&'static str> {
+    table.iter().find(|(theirs, _)| theirs.split(' ').any(|name| name == text)).map(|(_, ours)| *ours)
 }
 
 /// A name or a directory, and the `:STAGE` or `@DIGEST` after it.
@@ -125,8 +217,26 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
     }
 }
 
-/// The one of these packages that a whole, flat or short name means.
+/// The one of these packages that a whole, flat, short or official name means.
 pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
+    let text = text.strip_prefix(LOCAL).unwrap_or(text);
+    match (by_own_name(all.clone(), text)?, translate(&OFFICIAL, text)) {
+        (None, Some(ours)) => by_own_name(all, ours),
+        (found, _) => Ok(found),
+    }
+}
+
+/// The same for a publisher's current images and their tags, whose names may also be written in full.
+pub fn among_published(address: &str, images: &BTreeMap<Name, (Digest, String)>, text: &str) -> Result<Name> {
+    let image = Reference::parse(text)?;
+    let short = image.repository.strip_prefix(&format!("{address}/")).unwrap_or(&image.repository);
+    let missing = || Failure::usage(format!("{address} has no package {text}")).suggest("list");
+    let name = among(images.keys(), short)?.ok_or_else(missing)?;
+    let (digest, version) = &images[&name];
+    require_current(&name, &image, version, Some(*digest)).map(|()| name)
+}
+
+fn by_own_name<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
     let group = if OLDER_THAN_PALLET.contains(&text) { "user" } else { READY };
     let readings = [text.parse(), Name::from_flat(text), format!("{group}/{text}").parse()];
     if let Some(name) = readings.into_iter().flatten().find(|name| all.clone().any(|known| known == name)) {
@@ -153,7 +263,13 @@ pub fn unknown(tree: &Tree, text: &str) -> Failure {
             .hint(format!("to try it, add it to {}", cairn_core::ports::PORTED));
     }
     let failure = Failure::usage(format!("there is no package {text}"));
-    let near: Vec<&str> = if text.contains('/') {
+    let text = text.strip_prefix(LOCAL).unwrap_or(text);
+    // A well-known name is not a misspelling of another program's.
+    let related = translate(&RELATED, text).or(translate(&OFFICIAL, text));
+    let related = related.map(|ours| find(tree, ours).ok());
+    let near: Vec<&str> = if let Some(related) = &related {
+        related.iter().map(Name::as_str).collect()
+    } else if text.contains('/') {
         tree.nearest(text).into_iter().map(Name::as_str).collect()
     } else {
         let groups: BTreeSet<&str> = tree.packages.keys().map(Name::group).collect();
@@ -189,7 +305,7 @@ fn from_path(text: &str) -> Option<Name> {
 /// `GROUP/NAME`, or `GROUP-NAME` as in file names, for a package that no tree has.
 pub fn parse(text: &str) -> Result<Name> {
     let parsed = if text.contains('/') { text.parse() } else { Name::from_flat(text) };
-    parsed.map_err(|e| Failure::usage(e.to_string()).suggest("graph    # lists the packages"))
+    parsed.map_err(|e| Failure::usage(e.to_string()).suggest("list    # every package"))
 }
 
 #[cfg(test)]
@@ -221,6 +337,44 @@ mod tests {
     fn a_new_pallet_does_not_take_a_released_short_name() {
         let tree = tree(&["pallet/haproxy", "user/haproxy"]);
         assert_eq!(find(&tree, "haproxy").expect("the program").as_str(), "user/haproxy");
+    }
+
+    #[test]
+    fn an_official_name_leads_to_its_pallet_and_never_to_a_similar_word() {
+        let tree = tree(&["pallet/go", "pallet/clang", "pallet/mariadb", "pallet/base", "core/busybox"]);
+        for (text, name) in [
+            ("golang", "pallet/go"),
+            ("localhost/pallet/go", "pallet/go"),
+            ("alpine", "pallet/base"),
+            ("busybox", "core/busybox"),
+        ] {
+            assert_eq!(find(&tree, text).expect(text).as_str(), name);
+        }
+        assert_eq!(
+            find(&tree, "mysql").expect_err("another server").hints,
+            ["did you mean pallet/mariadb?".into()]
+        );
+    }
+
+    #[test]
+    fn a_tag_or_digest_of_another_image_does_not_get_the_current_one() {
+        let (name, current) = ("pallet/a".parse().expect("a name"), Digest::of(b"current"));
+        for (suffix, is_accepted) in [
+            (":3.13.2".to_owned(), true),
+            (":3.13".to_owned(), true),
+            (":latest".to_owned(), true),
+            (":3.1".to_owned(), false),
+            (":3.13.2-slim".to_owned(), false),
+            (format!(":3.12@{current}"), true),
+            (format!(":3.13.2@{}", Digest::of(b"old")), false),
+        ] {
+            let image = Reference::parse(&format!("a{suffix}")).expect("a reference");
+            assert_eq!(
+                require_current(&name, &image, "3.13.2", Some(current)).is_ok(),
+                is_accepted,
+                "{suffix}"
+            );
+        }
     }
 
     #[test]

@@ -125,7 +125,7 @@ pub enum Command {
     Show(Name),
     /// Print packages in build order with what they need
     Graph(Graph),
-    /// Explain why BY needs NEEDED: the shortest chain of dependencies
+    /// Show the shortest chain of dependencies between two packages
     Why(Why),
     /// Show what the last build of a package printed, or its times
     Log(Log),

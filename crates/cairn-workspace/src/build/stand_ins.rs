@@ -26,8 +26,8 @@ impl Workspace {
         for (name, other) in &pairs {
             tree.stand_in(name, other);
         }
-        let packages: Vec<_> =
-            operands.iter().map(|text| text.split(':').next().unwrap_or_default().to_owned()).collect();
+        let package = |text: &String| Ok(self.lookup_in(&tree).find_stage(text)?.0.to_string());
+        let packages: Vec<_> = operands.iter().map(package).collect::<Result<_>>()?;
         let order = graph::order(&tree, &self.lookup_in(&tree).targets(&packages)?)
             .map_err(doing("order the packages"))?;
         let mut engine = self.engine_on(Arc::new(tree), chosen)?;

@@ -13,7 +13,7 @@ use cairn_core::tree::{Configs, Name, Package};
 #[cfg(feature = "whole")]
 use cairn_core::{branches::Branches, date};
 use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
+use cairn_workspace::{Workspace, names};
 
 /// What a line is about.
 struct Listed<'a> {
@@ -44,7 +44,12 @@ pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         let listed =
             look(&engine, name, finished.get(name).is_some_and(|built| built.record.origin.is_local()))?;
         let text = format!("{name} {}", listed.what).to_lowercase();
-        if args.words.iter().all(|word| text.contains(&word.to_lowercase())) {
+        let fits = |word: &String| {
+            let word = word.to_lowercase();
+            let mut others = names::other_names(name).flat_map(|others| others.split(' '));
+            text.contains(word.trim_start_matches(layout::LOCAL)) || others.any(|other| other == word)
+        };
+        if args.words.iter().all(fits) {
             found.push(listed);
         }
     }
@@ -66,6 +71,7 @@ pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         }
         return Ok(());
     }
+    found.sort_by_key(|listed| rank(listed.package.name.group()));
     let width = |text: fn(&Listed) -> usize| found.iter().map(text).max().unwrap_or(0);
     let (names, versions) = (width(|l| l.package.name.as_str().len()), width(|l| version(l).len()));
     for listed in &found {
@@ -88,6 +94,16 @@ pub fn list(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         number => format!("{}; cairn show NAME describes one", count(number, "package")),
     });
     Ok(())
+}
+
+/// What is ready to run comes first, and what only leads to other packages last.
+fn rank(group: &str) -> u8 {
+    match group {
+        "pallet" => 0,
+        "core" => 2,
+        "bootstrap" | "crates" | "modules" => 3,
+        _ => 1,
+    }
 }
 
 fn sizes_json(&Sizes { steps, image, sources, memory }: &Sizes) -> Value {

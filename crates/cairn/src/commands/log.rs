@@ -33,12 +33,15 @@ pub fn run(workspace: &Workspace, args: &Log, output: Output) -> Result<()> {
     // Outside a tree there are only whole names, and nobody to ask whether they are right.
     let tree = workspace.tree().ok().map(Arc::as_ref);
     let operand = workspace.resolve(&args.name);
-    let (named, stage) = operand.split_once(':').map_or((&*operand, None), |(a, b)| (a, Some(b)));
-    let name: Name = match (named.parse(), &tree) {
-        (Ok(name), _) => name,
-        (Err(_), Some(_)) => workspace.lookup()?.find(named)?,
-        (Err(_), None) => names::parse(named)?,
-    };
+    let (named, stage) = operand.split_once(':').map_or((&*operand, None), |(a, b)| (a, Some(b.to_owned())));
+    // The logs of a package outlive its definition, and an application's need no readable Dockerfile.
+    let (name, stage): (Name, _) =
+        match (tree.map(|_| workspace.lookup()?.find_stage(&operand)), named.parse()) {
+            (Some(Ok(found)), _) => found,
+            (_, Ok(name)) => (name, stage),
+            (Some(Err(unknown)), Err(_)) => return Err(unknown),
+            (None, Err(_)) => (names::parse(named)?, stage),
+        };
     if let Some(stage) = stage {
         let name = workspace.scope().application.map_or(name.to_string(), |chosen| chosen.directory);
         return Err(Failure::usage("logs are kept for whole packages")
