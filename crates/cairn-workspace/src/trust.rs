@@ -84,6 +84,11 @@ impl Workspace {
             .hint("cd into your team's clone, or add --tree DIR"))
     }
 
+    /// Whether anybody has begun to set up signers for the project.
+    pub fn has_team(&self) -> bool {
+        self.root().is_ok_and(|root| root.join("trust").exists())
+    }
+
     /// The client for publishers, which asks the places in `site` first.
     pub fn publishers(&self, site: &SiteOptions, download: Download) -> Result<Publishers<'_>> {
         Ok(Publishers {

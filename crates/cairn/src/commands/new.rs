@@ -3,7 +3,9 @@
 use crate::args::New;
 use crate::output::Output;
 use cairn_core::failure::{Failure, Result};
+use cairn_core::text::quote;
 use cairn_core::tree::{RECIPE, TEST};
+use cairn_core::url::is_url;
 use cairn_packaging::Packager;
 use cairn_packaging::new::{self, NewPackage, locked, write};
 use cairn_workspace::Workspace;
@@ -12,7 +14,16 @@ use serde_json::json;
 use std::path::Path;
 
 pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
-    let name = names::parse(&args.name)?;
+    let name =
+        names::parse(&args.name).map_err(|why| match names::parse(&format!("user/{}", args.name)) {
+            Ok(name) => Failure::usage(format!(
+                "{} has no group: use user for a program, core for a library",
+                args.name
+            ))
+            .suggest(format!("new {name} {}", quote(&args.source))),
+            Err(_) => why,
+        })?;
+    require_file(&args.source)?;
     let dir = workspace.root()?.join("packages").join(name.as_str());
     if dir.exists() {
         return Err(Failure::usage(format!("{} already exists", dir.display())));
@@ -46,4 +57,14 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
         looked.licence.unwrap_or("unknown"),
     ));
     Ok(())
+}
+
+/// Looking a name up in Debian's indexes takes a minute, so a word that can only be a file is checked first.
+fn require_file(source: &str) -> Result<()> {
+    let is_archive = source.contains(".tar") || source.ends_with(".tgz") || source.ends_with(".zip");
+    if is_url(source) || Path::new(source).is_file() || !(is_archive || source.contains('/')) {
+        return Ok(());
+    }
+    Err(Failure::failed(format!("there is no file {source}"))
+        .hint("give an archive, its address with https://, or the name of a Debian source package"))
 }

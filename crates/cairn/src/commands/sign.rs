@@ -79,7 +79,13 @@ fn with_session(
     sign: impl FnOnce(&mut Session<'_>) -> Result<()>,
 ) -> Result<()> {
     let gate = workspace.gate()?;
-    let (trust, now) = gate.judge().map(|judge| (&judge.trust, judge.now))?;
+    let (trust, now) = match gate.judge() {
+        Ok(judge) => (&judge.trust, judge.now),
+        Err(why) if workspace.has_team() => return Err(why),
+        Err(why) => {
+            return Err(Failure { what: "nobody can sign here until a team is set up".to_owned(), ..why });
+        }
+    };
     let nobody = || Failure::usage("who signs?").hint("add --as PERSON, or set CAIRN_PERSON; cairn key list");
     let person = named_person(trust, args.person.as_deref().ok_or_else(nobody)?)?;
     let tree = workspace.tree()?;

@@ -49,6 +49,11 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
     for images in workspace.images_by_publisher(&args.images)? {
         let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Check, args.offline)?;
         is_in_clone |= verifier.tree.is_some();
+        let is_user = !images.is_empty() && workspace.application().is_none() && !workspace.has_team();
+        if is_user && let Err(why) = verifier.gate.judge() {
+            // Somebody who asks about one image is looking for its publisher, and does not want to become one.
+            return Err(if verifier.tree.is_some() { ask_publisher(why) } else { why });
+        }
         let wanted = wanted(&verifier, &images)?;
         let is_summary = may_abridge && !args.all && images.is_empty() && wanted.len() > MOST_IN_FULL;
         let mut answers = Vec::new();
@@ -86,6 +91,12 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
         false => failure
             .hint("verify the name alone to find the current image; if that fails too, tell the publisher"),
     })
+}
+
+fn ask_publisher(why: Failure) -> Failure {
+    Failure { hints: Vec::new(), ..why }
+        .hint("for a publisher's image, add --from ADDRESS --root FINGERPRINT")
+        .hint("to check the image yourself, give its name to cairn build, which compares it with digests/")
 }
 
 /// The images at fault come first, the worst of them before the others.
