@@ -3,6 +3,7 @@
 //! Every document and layer is checked against the digest that names it before it is read. An image from another
 //! builder is converted to the canonical form, under the limits of a source archive.
 
+mod directory;
 mod layout;
 
 use std::collections::BTreeSet;
@@ -29,6 +30,7 @@ use cairn_packed::Packing;
 use cairn_trust::gate::Permit;
 use cairn_trust::pins;
 
+pub use directory::import_directory;
 pub use layout::import_layout;
 
 type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
@@ -66,7 +68,8 @@ fn hint(name: &str, why: &str) -> String {
         format!("run skopeo login {host}; skopeo does not use the credsStore in Docker's settings")
     } else if let Some(package) = repository.strip_prefix(LOCAL).and_then(pins::package) {
         format!(
-            "run cairn build {package} in the package tree, or set CAIRN_IMAGES to a place that has the image"
+            "set CAIRN_TREE to the tree that records this digest for {package}, and cairn build builds it. \
+             If that tree has changed, run cairn pin again. Or set CAIRN_IMAGES to a place that has the image"
         )
     } else {
         "check the name and the digest, or set CAIRN_IMAGES to a place that has the image".to_owned()
@@ -251,8 +254,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_own_build_that_is_missing_gets_the_command_that_builds_it() {
-        assert!(hint("localhost/pallet/python:3.13", "").starts_with("run cairn build pallet/python in"));
+    fn an_own_image_that_no_tree_here_records_leads_to_the_tree() {
+        assert!(hint("localhost/pallet/python:3.13", "").starts_with("set CAIRN_TREE"));
         assert!(hint("images.example/pallet/python", "").starts_with("check the name"));
     }
 

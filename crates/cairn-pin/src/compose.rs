@@ -6,6 +6,7 @@ use cairn_core::image::Image;
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use cairn_packaging::linkage;
+use cairn_workspace::{BuildOptions, Workspace};
 
 use crate::catalogue::Catalogue;
 use cairn_app::images;
@@ -13,6 +14,7 @@ use cairn_client::publishers::Publishers;
 
 /// The text, and the packages that it pins. The first package that has a command gives the image its settings.
 pub fn containerfile(
+    workspace: &Workspace,
     from: &Publishers<'_>,
     catalogue: &Catalogue,
     names: &[Name],
@@ -21,6 +23,8 @@ pub fn containerfile(
     let pinned = |name: &Name| -> Result<(String, Image)> {
         let (digest, version) = catalogue.current(name, unvouched)?;
         let image = format!("{}:{version}", catalogue.image_name(name));
+        workspace
+            .build_own(workspace.package_to_build(from, &image, *digest).as_slice(), &BuildOptions::ONLINE)?;
         Ok((format!("{image}@{digest}"), images::fetch(from, &image, *digest)?))
     };
     let mut parts: Vec<_> = names.iter().map(pinned).collect::<Result<_>>()?;

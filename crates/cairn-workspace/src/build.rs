@@ -139,21 +139,31 @@ impl Workspace {
         Ok((names, tasks))
     }
 
-    /// Judges and fetches the images that `targets` pin, and what their lock files name.
-    pub fn provide_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<()> {
+    /// Judges and fetches the images that `targets` pin, and what their lock files name. Returns the packages of the
+    /// user's own tree whose images an application pins, and which are yet to be built.
+    pub fn provide_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<Vec<Name>> {
         let has_pins = tree.packages.values().any(|package| {
             package.application.is_some() || package.pins().count() > package.cross_inputs().count()
         });
         if has_pins && !self.options.is_second_build {
-            self.fetch_pins(tree, targets, offline)?;
+            return self.fetch_pins(tree, targets, offline);
         }
-        Ok(())
+        Ok(Vec::new())
     }
 
     /// Gets the images that `targets` need and that this engine does not build.
     pub fn provide_images(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
         self.provide_cross_inputs(engine, targets, offline)?;
-        self.provide_pins(&engine.tree, targets, offline)
+        let unbuilt = self.provide_pins(&engine.tree, targets, offline)?;
+        // `--no-cache`, `--update` and the like are about the application alone.
+        let options = BuildOptions {
+            jobs: Some(engine.options.jobs),
+            cpus: (!engine.options.idle_cpus).then_some(engine.options.circumstances.cpus),
+            twins: engine.options.twins.is_some(),
+            offline,
+            ..BuildOptions::ONLINE
+        };
+        self.build_own(&unbuilt, &options)
     }
 
     /// Gets all images and sources, and checks that there is room, before hours of compiling.

@@ -133,7 +133,7 @@ impl Workspace {
     }
 
     /// The package tree on this machine, even if the command is about an application.
-    fn package_tree(&self, platform: Platform) -> Workspace {
+    pub fn package_tree(&self, platform: Platform) -> Workspace {
         self.view(platform, None)
     }
 

@@ -1,5 +1,7 @@
 //! cairn.toml and what it governs: an application's definition, and the pinned images and lock files of any package.
 
+mod own;
+
 use crate::trust::SiteOptions;
 use crate::{Application, Workspace, once};
 use cairn_app::output::write_directory;
@@ -45,7 +47,11 @@ impl Workspace {
     pub(crate) fn read_application(&self, application: &Application, cache: &StatCache) -> Result<Tree> {
         let context = |given: &String| {
             let (name, image) = given.split_once('=').unwrap_or_default();
-            let forms = "NAME=IMAGE@sha256:… or NAME=oci-layout://DIRECTORY";
+            if Path::new(image).is_dir() {
+                let pin = images::import_directory(self.store()?, self.platform(), Path::new(image), cache)?;
+                return Ok((name.to_owned(), format!("directory@{pin}")));
+            }
+            let forms = "NAME=DIRECTORY that exists, NAME=IMAGE@sha256:… or NAME=oci-layout://DIRECTORY";
             let wrong = || Failure::usage(format!("--build-context {given}: expected {forms}"));
             Ok((name.to_owned(), self.context_image(image)?.ok_or_else(wrong)?))
         };
@@ -65,8 +71,8 @@ impl Workspace {
     }
 
     /// Fetches all that `targets`, and the packages below them, pin. Nothing is fetched unless every publisher's
-    /// image among them has a permit.
-    pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<()> {
+    /// image among them has a permit. Returns the packages whose images must be built instead.
+    pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<Vec<Name>> {
         let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
         let packages = || order.iter().map(|node| &tree.packages[&node.name]);
         let secrets = self.secrets()?.digests();
@@ -79,6 +85,7 @@ impl Workspace {
         for pin in judged.values().flatten() {
             permits.insert((pin.name(), pin.digest()), verdicts::permit(pin, self.settings()?, &*self.ui)?);
         }
+        let mut unbuilt = Vec::new();
         for package in packages() {
             for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
                 if package.is_lock(name) {
@@ -89,6 +96,10 @@ impl Workspace {
                         report: self.ui(),
                     };
                     cairn_locks::fetch(&context, package, name, offline)?;
+                } else if package.application.is_some()
+                    && let Some(own) = self.package_to_build(&from, name, digest)
+                {
+                    unbuilt.push(own);
                 } else if let Some(permit) = permits.get(&(name, digest)) {
                     images::fetch_permitted(&from, permit)?;
                 } else {
@@ -97,7 +108,9 @@ impl Workspace {
                 }
             }
         }
-        Ok(())
+        unbuilt.sort();
+        unbuilt.dedup();
+        Ok(unbuilt)
     }
 
     /// Fetches one image by its digest.

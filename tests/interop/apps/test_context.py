@@ -2,6 +2,8 @@
 
 import json
 import os
+import subprocess
+import time
 
 from application import ApplicationTest
 from world import CAIRN
@@ -20,6 +22,43 @@ class Context(ApplicationTest):
         self.call("sh", "-c", '"$0" build -o type=docker . >piped.tar', CAIRN)
         self.cairn("export", ".", "exported.tgz")
         self.assertIn(first, self.cairn("reproduce", "--with=none", "."))
+
+    def test_a_directory_outside_the_context_is_read_like_the_context(self) -> None:
+        self.write("Dockerfile", "FROM scratch\nCOPY --from=extra . /\n")
+        self.write("../@extra/.dockerignore", "secret")
+        self.write("../@extra/secret", "")
+        self.write("../@extra/bin/run", "").chmod(0o700)
+        (self.root / "@extra/link").symlink_to("bin/run")
+        for text in "first", "second":
+            self.write("../@extra/note", text)
+            out = self.files("--build-context", "extra=../@extra")
+            self.assertEqual((out / "note").read_text(), text)
+        self.assertEqual(sorted(os.listdir(out)), [".dockerignore", "bin", "link", "note"])
+        self.assertEqual((os.readlink(out / "link"), (out / "bin/run").stat().st_mode & 0o777), ("bin/run", 0o755))
+        self.cairn("build", "--build-context", "extra=../missing", ".", status=2)
+
+    def test_arguments_have_the_names_that_docker_allows(self) -> None:
+        lines = 'ARG A=1 # don\'t use 2.0 (see $DOCS)\nARG my-flag=x 9lives\nARG "B"=2\n'
+        self.write("Dockerfile", f"ARG GLOBAL # too\nFROM scratch\n{lines}COPY Dockerfile /$A$B\n")
+        self.assertEqual(os.listdir(self.files()), ["12"])
+
+    def test_an_application_does_not_get_the_estimate_of_another(self) -> None:
+        self.digest()
+        self.write("changed", "")
+        self.assertRegex(self.cairn("build", "--dry-run", "."), "app/main +about")
+        self.write("../other/Dockerfile", "FROM scratch\nCOPY Dockerfile /\n")
+        self.assertIn("never timed", self.cairn("build", "--dry-run", "../other"))
+
+    def test_a_step_that_waits_for_the_network_is_explained_while_it_runs(self) -> None:
+        self.with_shell("RUN for try in 1 2; do nslookup -timeout=1 -retry=1 a.invalid; done; sleep 3; touch /done")
+        words, pipe = [CAIRN, "build", "-o", self.root / "out", "."], subprocess.PIPE
+        with subprocess.Popen(words, cwd=self.dir, env=self.environment, stdout=pipe, stderr=pipe, text=True) as build:
+            warning = next(line for line in build.stderr if line.startswith("Warning"))
+            warned = time.monotonic()
+            self.assertRegex(warning, "Dockerfile:4 tried to reach a name server.*--allow-network")
+            self.assertNotIn("Warning", build.stderr.read())
+        self.assertGreater(time.monotonic() - warned, 1)
+        self.assertTrue((self.root / "out/done").exists())
 
     def test_an_output_that_is_meant_as_an_input_stays(self) -> None:
         self.write("Dockerfile", "FROM scratch AS vendor\nCOPY Dockerfile /a\nFROM scratch\nCOPY . /\n")

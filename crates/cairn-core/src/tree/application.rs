@@ -94,6 +94,13 @@ pub fn records(dir: &Path) -> Vec<&'static str> {
     names
 }
 
+/// What `--build-context NAME=DIRECTORY` provides: all files that the directory's own ignore file leaves.
+pub fn named_context(dir: &Path, cache: &StatCache) -> Result<Vec<FileEntry>, Error> {
+    let (path, text) = load::ignore_text(dir)?.unwrap_or_default();
+    let hidden = Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path, bad })?;
+    Ok(load::context(dir, &hidden, Some(&Reach::new(["/"])), cache)?.files)
+}
+
 impl Tree {
     /// The tree whose only package is this application.
     pub fn of_application(

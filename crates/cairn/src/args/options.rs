@@ -88,7 +88,7 @@ pub struct Build {
     #[arg(long, requires = "remote")]
     pub remote_insecure: bool,
     /// Build as if NAME were another package, IMAGE@sha256:… or oci-layout://DIR, for example to see whether an
-    /// image depends on the compiler that its build began with. Can be given several times
+    /// image depends on the compiler that its build began with. An application also takes a directory. Can be given several times
     #[arg(long, value_name = "NAME=OTHER", conflicts_with = "update")]
     pub build_context: Vec<String>,
     /// After a failure, continue with packages that do not need the failed one

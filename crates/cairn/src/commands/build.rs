@@ -2,22 +2,22 @@
 
 #[cfg(feature = "whole")]
 mod application;
+mod plan;
 mod remote;
 
 use crate::args::Build;
 use crate::args::EngineName;
 use crate::output::stage;
-use crate::output::{Output, count, duration, milliseconds, print_json};
-use cairn_build::emulator::TWINS;
+use crate::output::{Output, count, print_json};
 use cairn_build::remote::{Farm, JOBS};
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::json::Value;
 use cairn_core::tree::Name;
+use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
-use cairn_workspace::{BuildOptions, missing_cross_inputs};
 use rustix::process::Signal;
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -25,7 +25,7 @@ use std::sync::Arc;
 /// Builds and compares; prints `sha256:… NAME` for each package that was asked for.
 pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
     let (stages, packages): (Vec<_>, Vec<_>) =
-        args.names.iter().cloned().partition(|name| workspace.resolve(name).contains(':'));
+        args.names.iter().cloned().partition(|name| workspace.names_stage(name));
     #[cfg(feature = "whole")]
     if workspace.application().is_some() {
         if args.remote.is_some() || !args.finished.from_layout.is_empty() {
@@ -45,7 +45,7 @@ pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
             engine.named.clone_from(&engine.targets);
         }
         if args.dry_run {
-            return plan(workspace, &engine, &targets, args.engine_args.twins, output);
+            return plan::show(workspace, &engine, &targets, &args.engine_args, output);
         }
         build_packages(workspace, &mut engine, &targets, args, output)?;
     }
@@ -198,41 +198,6 @@ fn result(built: &Built, recorded: bool) -> Value {
         ("origin", record.origin.name().into()),
         ("recorded", Value::Bool(recorded)),
     ])
-}
-
-/// Says what would be built, and what that takes.
-fn plan(workspace: &Workspace, engine: &Engine, targets: &[Name], twins: bool, output: Output) -> Result<()> {
-    let (names, tasks) = workspace.unfinished(engine, targets, twins)?;
-    for (name, _) in missing_cross_inputs(engine, &names) {
-        output.note(&format!("First it needs the amd64 image of {name}"));
-    }
-    if twins && engine.is_emulating() && !names.is_empty() {
-        output.note(&format!("It also uses the amd64 image of {TWINS}; the times leave out amd64 builds"));
-    }
-    for name in &names {
-        let seconds = tasks.seconds(name);
-        if output.json {
-            print_json(&Value::object([
-                ("event", Value::from("would-build")),
-                ("package", name.as_str().into()),
-                ("about_ms", seconds.map_or(Value::Null, milliseconds)),
-            ]));
-        } else {
-            println!("{name}{}", seconds.map_or(String::new(), |s| format!("  about {}", duration(s))));
-        }
-    }
-    output.note(&match names.len() {
-        0 => "nothing to build: all of it is there".to_owned(),
-        number => {
-            format!("{} to build, about {} in all", count(number, "package"), duration(tasks.left(|_| 0.0)))
-        }
-    });
-    if !names.is_empty() && workspace.application().is_none() {
-        let (needs, room) = (workspace.needs(engine, &names), workspace.room());
-        output.note(&format!("That needs {}", needs.describe(room)));
-        needs.obstacle(room).iter().for_each(|failure| output.warn(&failure.line()));
-    }
-    Ok(())
 }
 
 /// Builds all that does not need what fails.

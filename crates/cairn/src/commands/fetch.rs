@@ -39,14 +39,15 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
                 .fetch(&emulator::source(), &emulator::checksum(), &mut |_, _| {})
                 .map_err(doing("fetch the emulator"))?;
         }
-        workspace.provide_pins(tree, &targets, false)?;
+        let unbuilt = workspace.provide_pins(tree, &targets, false)?;
         if let Some(dir) = &args.locks {
             workspace.write_locks(dir)?.iter().for_each(|(name, path)| show_context(name, path, output));
             return Ok(());
         }
-        each(&needed(tree, &targets)?, output, |digest, source, told| {
-            sources.fetch(&source.url, digest, told).map(drop)
-        })?;
+        if !unbuilt.is_empty() {
+            fetch_sources(&workspace.package_tree(workspace.platform()), &unbuilt, output)?;
+        }
+        fetch_sources(workspace, &targets, output)?;
         return if args.packages.names.is_empty() { names::require_whole(tree) } else { Ok(()) };
     };
     names::require_whole(tree)?;
@@ -61,6 +62,14 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
     let all: Vec<Name> = tree.packages.keys().cloned().collect();
     each(&needed(tree, &all)?, output, |digest, source, told| {
         sources.publish(&source.url, digest, directory, told)
+    })
+}
+
+/// Brings the sources of `targets`, and of all below them, into the store.
+fn fetch_sources(workspace: &Workspace, targets: &[Name], output: Output) -> Result<()> {
+    let sources = workspace.sources(false)?;
+    each(&needed(workspace.tree()?, targets)?, output, |digest, source, told| {
+        sources.fetch(&source.url, digest, told).map(drop)
     })
 }
 

@@ -87,13 +87,9 @@ pub fn compose(workspace: &Workspace, args: &Compose, output: Output) -> Result<
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&args.output)?);
     let from = workspace.publishers(&site, Download::Required)?;
     let catalogue = catalogue::search(workspace, &from, &site, &settings, &|_| false)?.swap_remove(0);
-    let find = |text: &String| {
-        let missing =
-            || Failure::usage(format!("{} has no package {text}", catalogue.address)).suggest("list");
-        names::among(catalogue.images.keys(), text)?.ok_or_else(missing)
-    };
+    let find = |text: &String| names::among_published(&catalogue.address, &catalogue.images, text);
     let names: Vec<_> = args.names.iter().map(find).collect::<Result<_>>()?;
-    let (text, used) = compose::containerfile(&from, &catalogue, &names, args.unvouched)?;
+    let (text, used) = compose::containerfile(workspace, &from, &catalogue, &names, args.unvouched)?;
     used.iter().try_for_each(|name| catalogue.record(&mut settings, name))?;
     write_whole(&args.output, text.as_bytes())?;
     output.note(&format!(
