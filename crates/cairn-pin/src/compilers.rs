@@ -1,9 +1,9 @@
 //! Which lines need a C compiler, and which images must therefore be pallets to build in.
 
 use super::document::{Document, Use};
-use super::line::{Line, words};
+use super::line::Line;
 use super::original::{Family, Original};
-use super::project::{Project, SOURCE_ONLY};
+use super::project::Project;
 use super::{is_in, package_manager, package_names};
 
 /// Extensions that `docker-php-ext-install` accepts without compiling them.
@@ -44,13 +44,30 @@ pub fn uses_compiler(line: &Line, original: &Original, project: &Project) -> boo
         program => is_in("cc c++ gcc g++ configure node-gyp phpize", program),
     });
     let compiles_dependencies = || {
-        let names_source = || words(&line.text).any(|word| word == "--no-binary" || is_in(SOURCE_ONLY, word));
         line.runs("bundle gem", "install")
             || line.commands.iter().any(|command| command.program() == "make")
-            || installs_python_packages(line) && (names_source() || project.has_python_package(SOURCE_ONLY))
+            || installs_python_packages(line) && line.text.contains("--no-binary")
             || installs_node_packages(line) && project.has_node_addon()
     };
     compiles_directly || original.has_build_tools() && compiles_dependencies()
+}
+
+/// What to check after a language's version or C library has changed, if the project may have compiled dependencies.
+pub fn risk(document: &Document, project: &Project, software: &str, series: &str) -> Option<String> {
+    let mut lines = document.stages.iter().flat_map(|stage| &stage.lines);
+    let (what, packages) = match software {
+        "node" if project.has_node_addon() => ("native addons need a binary for Node", "build-base python3"),
+        "python" if lines.any(installs_python_packages) && !project.is_pure_python() => {
+            ("compiled dependencies need a wheel for Python", "build-base")
+        }
+        "ruby" if lines.any(|line| line.runs("bundle gem", "install")) => {
+            ("gems with extensions need a build for Ruby", "build-base")
+        }
+        _ => return None,
+    };
+    Some(format!(
+        "{what} {series} on musl: update those that have none, or compile them after RUN apk add {packages}"
+    ))
 }
 
 pub fn installs_python_packages(line: &Line) -> bool {

@@ -2,7 +2,7 @@
 //!
 //! First each image gets its pin; `original` chooses the replacement for one from elsewhere. Then `stage` translates
 //! the lines that depend on those images, and names the ones that it cannot. No other byte changes.
-//! `pin/cases` has an example of each rule.
+//! `cases/` has an example of each rule.
 
 #![forbid(unsafe_code)]
 
@@ -70,7 +70,13 @@ impl<'a> Pinner<'a> {
                 None => Err(Failure::failed(format!("{} is not pinned", image.name)).suggest("pin")),
             };
             match result {
-                Ok(Some(new)) => drop(pinned.insert(image.range().start, new)),
+                Ok(Some(new)) => {
+                    let start = image.range().start;
+                    new.remarks(document, &project, &image)
+                        .into_iter()
+                        .for_each(|one| outcome.remark(start, one));
+                    pinned.insert(start, new);
+                }
                 Ok(None) => foreign.push(image),
                 Err(why) => outcome.problems.push((image.range().start, why)),
             }
@@ -120,8 +126,6 @@ impl<'a> Pinner<'a> {
         let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?.clone();
         if image.digest != Some(digest) {
             outcome.set(image, &retagged(&image.name, &version), digest);
-            let remark = image.tag().and_then(|old| versions::of_update(&package, old, &version));
-            remark.into_iter().for_each(|remark| outcome.remark(image.range().start, remark));
         }
         outcome.used.push((catalogue, package.clone()));
         Ok(Pinned {
@@ -157,11 +161,7 @@ impl<'a> Pinner<'a> {
         let written = if image.tag().is_some() { format!("{name}:{version}") } else { name.clone() };
         outcome.set(image, &written, digest);
         outcome.used.push((catalogue, package.clone()));
-        let pinned = Pinned { package, name, digest, version, original, contained: OnceCell::new() };
-        for remark in pinned.remarks(document, project, image) {
-            outcome.remark(image.range().start, remark);
-        }
-        Ok(Some(pinned))
+        Ok(Some(Pinned { package, name, digest, version, original, contained: OnceCell::new() }))
     }
 
     /// Why a plain base image with glibc must stay, although it has a replacement.
@@ -195,6 +195,12 @@ impl<'a> Pinner<'a> {
             return Some(format!("the publisher has no {}", missing.join(", ")));
         }
         None
+    }
+
+    /// The table of the publisher that an image comes from.
+    fn table_of(&self, image: &Pinned) -> &'a str {
+        let is_own = |catalogue: &&Catalogue| catalogue.image_name(&image.package) == image.name;
+        self.catalogues.iter().find(is_own).map_or("", |catalogue| catalogue.package_names(self.from))
     }
 
     /// What replaces a package of Alpine or Debian. The last resort is the publisher's package of the same name.

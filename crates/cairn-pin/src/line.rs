@@ -159,6 +159,15 @@ pub fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| c.is_whitespace() || ";&|()[]<>\"'`,=:".contains(c)).filter(|word| !word.is_empty())
 }
 
+/// Where a text has this path, or one below it.
+pub fn places<'a>(text: &'a str, path: &'a str) -> impl Iterator<Item = usize> + 'a {
+    let is_in_name = |c: char| c.is_alphanumeric() || "-_.}".contains(c);
+    let starts = text.match_indices(path).map(|(start, _)| start);
+    starts.filter(move |at| {
+        !text[..*at].ends_with(is_in_name) && !text[at + path.len()..].starts_with(is_in_name)
+    })
+}
+
 fn commands(recipe: &Recipe, run: &Run, line: &Range<usize>) -> Vec<Command> {
     let parser = Parser::instruction(&recipe.text, line.clone(), recipe.escape);
     if let containerfile::Command::Exec(arguments) = &run.command {

@@ -3,19 +3,10 @@
 use cairn_core::reference::split_tag;
 use cairn_core::tree::Name;
 use cairn_trust::pins;
+use cairn_workspace::names::OFFICIAL;
 
 use super::{is_in, versions};
 use crate::catalogue::Catalogue;
-
-/// Official images whose pallet has another name.
-const OFFICIAL: [(&str, &str); 6] = [
-    ("alpine busybox debian ubuntu", "base"),
-    ("amazoncorretto eclipse-temurin maven openjdk", "java"),
-    ("buildpack-deps", "gcc"),
-    ("golang", "go"),
-    ("postgres", "postgresql"),
-    ("r-base", "r"),
-];
 
 const DISTROLESS: [(&str, &str); 3] = [("cc", "base"), ("java", "jre"), ("nodejs", "node")];
 

@@ -38,6 +38,8 @@ pub struct Outcome<'a> {
     /// One for each image that is left without an acceptable pin.
     pub(super) problems: Vec<(usize, Failure)>,
     pub(super) used: Vec<(&'a Catalogue, Name)>,
+    /// The old images' paths that have been looked for in the project's files.
+    pub(super) searched: BTreeSet<String>,
     /// More has changed than the pins of the publishers' own images.
     pub is_translation: bool,
 }
@@ -51,6 +53,7 @@ impl<'a> Outcome<'a> {
             remarks: refused.collect(),
             problems: Vec::new(),
             used: Vec::new(),
+            searched: BTreeSet::new(),
             is_translation: false,
         }
     }

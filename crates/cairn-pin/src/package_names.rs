@@ -1,4 +1,4 @@
-//! `package-names.tsv`: the packages that replace those of Alpine and Debian.
+//! `package-names.tsv`: the packages that replace those of Alpine and Debian, and what the pallets contain.
 //!
 //! A publisher serves its own copy, which nobody signs. That copy can therefore only add names that the built-in one
 //! lacks, and cannot make a name disappear. Each use of it is reported, and its packages still need their signatures.
@@ -6,7 +6,7 @@
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::Name;
 
-const BUILT_IN: &str = include_str!("../../../package-names.tsv");
+pub const BUILT_IN: &str = include_str!("../../../package-names.tsv");
 
 /// How far a replacement can be relied on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,6 +31,27 @@ pub fn find<'a>(name: &str, published: impl FnOnce() -> &'a str) -> Option<Repla
         let found = find_in(published(), name).filter(|found| !found.packages.is_empty())?;
         Some(Replacement { quality: Match::Unsigned, ..found })
     })
+}
+
+/// Whether an image has a package, by its publisher's table.
+pub fn contains(published: &str, image: &Name, package: &str) -> bool {
+    // A table without such rows was published before the pallets gained what is marked with a plus.
+    if content_rows(published).next().is_some() {
+        contents(published, image).any(|listed| listed.trim_start_matches('+') == package)
+    } else {
+        contents(BUILT_IN, image).any(|listed| listed == package)
+    }
+}
+
+fn contents<'a>(table: &'a str, image: &'a Name) -> impl Iterator<Item = &'a str> {
+    let own =
+        content_rows(table).filter(|(images, _)| list(images).any(|pattern| glob(pattern, image.as_str())));
+    own.flat_map(|(_, names)| list(names))
+}
+
+/// No other distribution has a slash in a package's name.
+fn content_rows(table: &str) -> impl Iterator<Item = (&str, &str)> {
+    rows(table).filter(|(_, names)| names.contains('/'))
 }
 
 fn find_in(table: &str, name: &str) -> Option<Replacement> {
@@ -63,8 +84,22 @@ mod tests {
             let has_row = rows(BUILT_IN).any(|(packages, _)| list(packages).next() == Some(&package));
             assert!(has_row, "add a row for {package} to {PACKAGE_NAMES}");
         }
-        for package in rows(BUILT_IN).flat_map(|(packages, _)| list(packages)) {
+        let named = rows(BUILT_IN).flat_map(|(packages, _)| list(packages));
+        for package in named.filter(|package| !package.contains('*')) {
             assert!(tree().join(package).is_dir(), "{package} does not exist");
+        }
+    }
+
+    #[test]
+    fn a_publisher_says_what_its_own_pallets_contain() {
+        let (node, own) = ("pallet/node".parse().expect("a name"), "pallet/n*\t+user/jq\n");
+        for (published, package, expected) in [
+            (own, "user/jq", true),
+            (own, "core/node", false),
+            ("user/jq\tjq\tjq\n", "core/node", true),
+            ("", "user/jq", false),
+        ] {
+            assert_eq!(contains(published, &node, package), expected, "{published}: {package}");
         }
     }
 

@@ -1,35 +1,12 @@
-//! What the pallets contain. It is stated here so that a file can be translated without downloading them.
+//! The pallets' names and users. `package_names` says what they contain.
 
 use cairn_core::tree::Name;
 
-use super::is_in;
+use super::{is_in, package_names};
 
 /// Pallets that run as user 1000 in /home/user.
 const UNPRIVILEGED: &str =
     "arm-none-eabi base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
-
-/// Packages in every `-dev` pallet.
-const BUILD_TOOLS: &str = "autoconf automake bash binutils brotli bsd-headers bzip2 coreutils curl diffutils file \
-    findutils gawk gcc git grep gzip libidn2 libpsl libtool libunistring linux-headers m4 make musl nghttp2 openssl \
-    patch perl pkgconf sed tar xz zlib zstd";
-
-/// Pallets, and further packages that each of them has in full.
-const CONTENTS: [(&str, &str); 14] = [
-    ("clang-dev rust-dev", "clang cmake compiler-rt libcxx libunwind llvm ninja python"),
-    ("rust-dev", "clippy mold protobuf rust rustfmt"),
-    ("elixir-dev", "rebar3"),
-    ("go go-dev", "go"),
-    ("node node-dev", "node"),
-    ("node-dev python python-dev", "python"),
-    ("php-dev python-dev ruby-dev", "libffi"),
-    ("perl", "perl"),
-    ("java-dev", "ant dejavu-fonts fontconfig maven procps"),
-    ("ruby ruby-dev", "ruby"),
-    ("ruby-dev", "libyaml"),
-    ("java java-21 jre node python ruby", "musl"),
-    ("go mariadb postgresql postgresql-17 postgresql-18", "bash"),
-    ("caddy httpd mariadb nginx postgresql postgresql-17 postgresql-18 redis valkey", "service"),
-];
 
 /// The language or server of a pallet: `java` for `pallet/java-21`.
 pub fn software(pallet: &Name) -> &str {
@@ -56,21 +33,20 @@ pub fn database_user(pallet: &Name) -> Option<&str> {
     }
 }
 
-pub fn includes(pallet: &Name, package: &Name) -> bool {
-    let name = package.base();
-    let is_listed =
-        || CONTENTS.iter().any(|(pallets, names)| is_in(pallets, pallet.base()) && is_in(names, name));
-    match name {
+/// `table` is the publisher's `package-names.tsv`.
+pub fn includes(table: &str, pallet: &Name, package: &Name) -> bool {
+    match package.as_str() {
         _ if pallet.group() != "pallet" => pallet == package,
-        "ca-certificates" | "filesystem" | "tzdata" => true,
-        "busybox" => pallet.base() != "static",
-        _ => is_for_building(pallet) && is_in(BUILD_TOOLS, name) || is_listed(),
+        "core/ca-certificates" | "core/filesystem" | "core/tzdata" => true,
+        "core/busybox" => pallet.base() != "static",
+        package => package_names::contains(table, pallet, package),
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::package_names::BUILT_IN;
     use crate::tests::{packages_in, tree};
 
     fn definition(package: &str) -> String {
@@ -102,7 +78,7 @@ mod tests {
             if let Some((uid, gid)) = database_user(&pallet).and_then(|user| user.split_once(':')) {
                 assert!(text.contains(&format!("install -d -o {uid} -g {gid} ")), "{pallet}");
             }
-            for package in packages.iter().filter(|package| includes(&pallet, &name(package))) {
+            for package in packages.iter().filter(|package| includes(BUILT_IN, &pallet, &name(package))) {
                 // pallet/static has the certificates without their script.
                 assert!(copied.contains(package) || pallet.base() == "static", "{pallet} lacks {package}");
             }

@@ -12,7 +12,7 @@ use super::document::{Document, Use};
 use super::original::{Family, Original};
 use super::outcome::Remark;
 use super::project::Project;
-use super::{is_in, pallets, versions};
+use super::{compilers, is_in, pallets, versions};
 use cairn_app::images;
 use cairn_client::publishers::Publishers;
 
@@ -34,8 +34,8 @@ impl Pinned {
             .map_err(doing("read the image"))
     }
 
-    /// Whether the image is known to lack a package. A publisher's pallet may differ from the one in [`pallets`].
-    pub fn lacks(&self, from: &Publishers<'_>, package: &Name) -> bool {
+    /// Whether the image's own files show a package; `None` if it cannot be fetched.
+    pub fn shows(&self, from: &Publishers<'_>, package: &Name) -> Option<bool> {
         let read = || {
             let contents = self.contents(from).ok()?;
             let paths = contents.entries().into_iter().filter_map(|entry| str::from_utf8(&entry.path).ok());
@@ -43,13 +43,27 @@ impl Pinned {
                 paths.filter_map(|path| path.strip_prefix("var/lib/db/sbom/")?.strip_suffix(".spdx.json"));
             Some(names.map(str::to_owned).collect())
         };
-        self.contained.get_or_init(read).as_ref().is_some_and(|names| !names.contains(package.base()))
+        self.contained.get_or_init(read).as_ref().map(|names| names.contains(package.base()))
     }
 
-    /// What the user should know about a move.
+    /// The warning about dependencies that were compiled for the old image.
+    fn risk(&self, document: &Document, project: &Project) -> Option<Remark> {
+        let software = pallets::software(&self.package);
+        compilers::risk(document, project, software, &versions::series(software, &self.version))
+            .map(Remark::Warning)
+    }
+
+    fn remarks_on_update(&self, document: &Document, project: &Project, image: &Use<'_>) -> Vec<Remark> {
+        let Some(old) = image.tag().filter(|_| image.digest != Some(self.digest)) else { return Vec::new() };
+        let Some(change) = versions::of_update(&self.package, old, &self.version) else { return Vec::new() };
+        let is_same_series = versions::is_in_series(pallets::software(&self.package), old, &self.version);
+        [change].into_iter().chain(self.risk(document, project).filter(|_| !is_same_series)).collect()
+    }
+
+    /// What the user should know about a move or an update.
     pub fn remarks(&self, document: &Document, project: &Project, image: &Use<'_>) -> Vec<Remark> {
-        let Some(original) = &self.original else { return Vec::new() };
         let package = &self.package;
+        let Some(original) = &self.original else { return self.remarks_on_update(document, project, image) };
         let is_versioned = original.family != Family::Stagex && !is_in("base static", &original.software);
         let mut remarks = Vec::from_iter(match &original.version {
             Some(wanted) => versions::of_change(package, wanted, &self.version),
@@ -62,6 +76,17 @@ impl Pinned {
                 .into_iter()
                 .map(Remark::Obstacle),
         );
+        let is_same_series = original
+            .version
+            .as_ref()
+            .is_some_and(|old| versions::is_in_series(&original.software, old, &self.version));
+        if is_versioned && !(is_same_series && original.family == Family::Alpine) {
+            remarks.extend(self.risk(document, project));
+        }
+        if original.has_setuptools() {
+            let remedy = "install them if setup.py or an old dependency needs them";
+            remarks.push(Remark::Warning(format!("{package} has no setuptools or wheel: {remedy}")));
+        }
         if !image.base_of.is_some_and(|stage| document.is_shipped(stage)) {
             return remarks;
         }

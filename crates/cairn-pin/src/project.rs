@@ -1,18 +1,24 @@
 //! The application's own files, which tell what its Dockerfile does not: its dependencies and its scripts.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::PathBuf;
+use std::fs;
+use std::path::{Path, PathBuf};
 
 use cairn_core::containerfile::Kind;
+use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::read_text;
 
-use super::line::Line;
-use super::{Document, is_in, versions};
+use super::line::{Line, places};
+use super::{Document, is_in};
 
 pub const PYTHON_FILES: &str = "requirements.txt uv.lock poetry.lock pylock.toml";
 
-/// Python packages that publish no wheel for Linux.
-pub const SOURCE_ONLY: &str = "mariadb mysqlclient netifaces psycopg-c psycopg2 pycairo python-ldap uwsgi";
+/// Files that run commands, although they do not begin with `#!`.
+const RUNS_COMMANDS: &str = "*.sh *.mk Makefile Procfile *compose*.y*ml *.conf";
+
+/// How far the search for a script goes, so that it stays quick in a large repository.
+const MAX_DEPTH: u8 = 3;
+const MAX_SCRIPT: u64 = 64 << 10;
 
 pub struct Project {
     /// The likely build contexts.
@@ -75,42 +81,16 @@ impl Project {
         paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
     }
 
-    /// The name of each package in these files, and its version, which is empty unless it is fixed.
-    pub fn dependencies(&self, files: &str) -> BTreeSet<(String, String)> {
-        let mut found = BTreeSet::new();
-        for (path, text) in self.files(files) {
-            let mut lines = text.lines();
-            while let Some(line) = lines.next() {
-                let (name, version) = match line.strip_prefix("name = \"") {
-                    Some(name) => (
-                        name,
-                        lines
-                            .clone()
-                            .take_while(|next| !next.starts_with('['))
-                            .find_map(|next| next.strip_prefix("version = \"")),
-                    ),
-                    None if path.ends_with(".txt") => (line, line.split("==").nth(1)),
-                    None => continue,
-                };
-                let name =
-                    name.split(|c: char| !c.is_alphanumeric() && !"-_".contains(c)).next().unwrap_or(name);
-                let version = version.and_then(versions::leading).unwrap_or_default();
-                found.insert((name.to_lowercase().replace('_', "-"), version.to_owned()));
-            }
-        }
-        found
+    /// The first script, Makefile or Compose file near the top of the project that uses a path.
+    pub fn file_with(&self, path: &str) -> Option<PathBuf> {
+        search(self.roots.last()?, path, MAX_DEPTH)
     }
 
-    pub fn has_python_package(&self, names: &str) -> bool {
-        self.dependencies(PYTHON_FILES).iter().any(|(name, _)| is_in(names, name))
-    }
-
-    /// gunicorn before 21 does, and the current setuptools no longer has that module.
-    pub fn imports_pkg_resources(&self) -> bool {
-        let dependencies = self.dependencies(PYTHON_FILES);
-        dependencies
-            .iter()
-            .any(|(name, version)| name == "gunicorn" && versions::compare(version, "21").is_lt())
+    /// Whether lock files show that no package has a wheel for one platform. A requirements file does not tell.
+    pub fn is_pure_python(&self) -> bool {
+        let files = self.files(PYTHON_FILES);
+        !files.is_empty()
+            && files.iter().all(|(path, text)| !path.ends_with(".txt") && !text.contains("linux_"))
     }
 
     pub fn has_node_addon(&self) -> bool {
@@ -124,4 +104,18 @@ impl Project {
         let files = self.files("requirements.txt package-lock.json uv.lock");
         files.values().any(|text| text.contains("git+") || text.contains("{ git = "))
     }
+}
+
+fn search(directory: &Path, path: &str, depth: u8) -> Option<PathBuf> {
+    let files: BTreeSet<PathBuf> =
+        fs::read_dir(directory).ok()?.flatten().map(|entry| entry.path()).collect();
+    files.into_iter().find_map(|file| {
+        let (name, meta) = (file.file_name()?.to_str()?, file.symlink_metadata().ok()?);
+        if meta.is_dir() && !is_in(".git .venv node_modules target vendor", name) {
+            return search(&file, path, depth.checked_sub(1)?);
+        }
+        let text = (meta.is_file() && meta.len() <= MAX_SCRIPT).then(|| fs::read_to_string(&file))?.ok()?;
+        let is_script = text.starts_with("#!") || RUNS_COMMANDS.split(' ').any(|pattern| glob(pattern, name));
+        (is_script && places(&text, path).next().is_some()).then_some(file)
+    })
 }

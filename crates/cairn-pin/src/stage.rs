@@ -152,7 +152,9 @@ impl<'s> Stage<'s, '_> {
     fn has(&self, package: &str) -> bool {
         package.parse().is_ok_and(|package| {
             self.state.packages.contains(&package)
-                || self.base().is_some_and(|base| pallets::includes(&base.package, &package))
+                || self.base().is_some_and(|base| {
+                    pallets::includes(self.pinner.table_of(base), &base.package, &package)
+                })
         })
     }
 

@@ -5,7 +5,7 @@
 //! | a space, `-`, `+` | a line that stays, goes or is added; pins are shortened to the package's name |
 //! | `file NAME: ` | a line of another file in the project |
 //! | `left: ` | the beginning of an obstacle, from its line number on; all of them are listed |
-//! | `says: ` | a part of some warning or suggestion |
+//! | `says: `, `never: ` | a part of some warning or suggestion, or of none |
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -98,6 +98,7 @@ fn check(case: &str, newline: &str) -> Option<String> {
     let said = [warnings, suggestions].concat().join("\n");
     let is_right = abbreviated(&text) == side('+')
         && marked("says: ").all(|part| said.contains(part))
+        && !marked("never: ").any(|part| said.contains(part))
         && marked("left: ").count() == obstacles.len()
         && marked("left: ")
             .zip(&obstacles)
@@ -140,6 +141,11 @@ fn commands_keep_their_effect() {
 #[test]
 fn whatever_will_break_is_named_with_its_line() {
     check_all("obstacles.txt");
+}
+
+#[test]
+fn warnings_and_hints_fit_the_project() {
+    check_all("remarks.txt");
 }
 
 #[test]

@@ -31,6 +31,11 @@ pub fn series(software: &str, version: &str) -> String {
     version.split('.').take(parts).collect::<Vec<_>>().join(".")
 }
 
+/// Whether `version` is certainly in the series that a tag states. The tag `3` does not say which Python it is.
+pub fn is_in_series(software: &str, tag: &str, version: &str) -> bool {
+    series(software, tag) == series(software, version)
+}
+
 /// The warning for an image that has just moved, if its old tag stated no version.
 pub fn of_unknown(package: &Name, version: &str) -> Remark {
     let risk = consequence(pallets::software(package), Ordering::Less);
@@ -50,6 +55,7 @@ pub fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> 
     let software = pallets::software(package);
     let change = format!("{package} has version {version}, not {wanted}");
     match compare(version, &series(software, wanted)) {
+        Ordering::Equal if !is_in_series(software, wanted, version) => Some(of_unknown(package, version)),
         Ordering::Equal => match compare(version, wanted) {
             Ordering::Less => Some(Remark::Warning(format!("{change}: it lacks the later fixes"))),
             Ordering::Equal => None,
@@ -87,6 +93,7 @@ fn consequence(software: &str, ours: Ordering) -> &'static str {
         }
         ("java" | "jre", true) => "classes that were compiled for the newer version will not load",
         (_, true) => "code and dependencies that need the newer version will fail",
+        ("java", false) => "old build tools, such as a Gradle wrapper's, may need an update",
         ("python" | "node" | "ruby" | "php", false) => "old dependencies may need an update",
         (_, false) => "deprecated features may have been removed",
     }

@@ -184,6 +184,13 @@ class Pins(ApplicationTest):
         out = self.files()
         self.assertTrue((out / "jq").exists() and (out / "usr/bin/tool").exists())
 
+    def test_an_unsigned_table_cannot_make_a_package_disappear_into_a_pallet(self) -> None:
+        self.unsigned({"pallet/base": "/a", "user/jq": "/usr/bin/jq"})
+        (self.world.site / "package-names.tsv").write_text("pallet/base\tuser/jq\n")
+        self.write("Dockerfile", f"FROM {HOST}/pallet/base\nRUN apk add jq\n")
+        self.cairn("pin", "--from", HOST, "--unvouched")
+        self.assertIn("/user/jq:", self.read("Dockerfile"))
+
     def test_an_install_command_does_not_bring_in_a_disputed_package(self) -> None:
         self.world.define("pallet/shell", "1")
         self.world.cairn("ada", "build", "--update")

@@ -4,14 +4,16 @@ use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::{Name, PACKAGE_NAMES};
 
 use super::Stage;
-use crate::is_in;
 use crate::line::Line;
 use crate::package_manager::{self, Operation};
-use crate::package_names::Match;
+use crate::package_names::{BUILT_IN, Match};
 use crate::shell::{Command, Token};
+use crate::{is_in, pallets};
 
 /// Packages whose replacement lacks something in particular.
-const DIFFERENCES: [(&str, &str); 4] = [
+const DIFFERENCES: [(&str, &str); 6] = [
+    ("cronie dcron", "its crond reads /etc/crontabs, and not /etc/cron.d"),
+    ("libgomp libgomp1", "that is the whole compiler; to ship less, copy only /usr/lib/libgomp.so* from it"),
     ("dumb-init", "it answers to the old name, but lacks --rewrite and --single-child"),
     ("libpq-dev postgresql-dev", "that includes the server; core/libpq is enough unless you need pg_config"),
     ("gcompat libc6 libc6-compat", "programs that were linked with glibc will not run"),
@@ -128,9 +130,13 @@ impl Stage<'_, '_> {
     /// The file asks for these packages by name, so the pallet is checked before one of them is left out.
     fn missing(&self, packages: &[Name]) -> Vec<Name> {
         let is_absent_after_all = |package: &Name| {
-            !self.state.packages.contains(package)
-                && self.pinner.catalogues.first().is_some_and(|catalogue| catalogue.has(package))
-                && self.base().is_some_and(|base| base.lacks(self.pinner.from, package))
+            let Some(base) = self.base().filter(|_| !self.state.packages.contains(package)) else {
+                return false;
+            };
+            // Nobody signs the publisher's table, so its word alone must not make a package disappear.
+            let is_expected = pallets::includes(BUILT_IN, &base.package, package);
+            let is_offered = self.pinner.catalogues.first().is_some_and(|catalogue| catalogue.has(package));
+            (is_offered || !is_expected) && !base.shows(self.pinner.from, package).unwrap_or(is_expected)
         };
         packages
             .iter()

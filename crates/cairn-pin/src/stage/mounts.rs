@@ -1,47 +1,20 @@
 //! Suggesting a lock file's mount for a line that downloads dependencies.
+//!
+//! A suggestion says only what to add or exchange, so that the line keeps its own options.
 
 use super::Stage;
 use crate::line::Line;
 use crate::outcome::Remark;
+use crate::project::PYTHON_FILES;
 
-struct Mount {
-    /// The programs that download, and the arguments that make them do so.
-    download: (&'static str, &'static str),
-    files: &'static str,
-    line: &'static str,
-}
-
-const MOUNTS: &[Mount] = &[
-    Mount {
-        download: ("cargo", "build fetch"),
-        files: "Cargo.lock",
-        line: "RUN --mount=from=cargo-lock,target=/.cargo cargo build --locked",
-    },
-    Mount {
-        download: ("npm", "ci i install"),
-        files: "npm-shrinkwrap.json package-lock.json",
-        line: "RUN --mount=from=npm-lock,target=/npm cp /npm/package-lock.json . && npm ci --offline",
-    },
-    Mount {
-        download: ("pip pip3 poetry uv", "install sync"),
-        files: "uv.lock pylock.toml poetry.lock requirements.txt",
-        line: "RUN --mount=from=python-lock,target=/python pip install --no-index --no-deps -r /python/locked.txt",
-    },
-    Mount {
-        download: ("go", "build download"),
-        files: "go.sum",
-        line: "RUN --mount=from=go-lock,target=/goproxy GOPROXY=file:///goproxy go mod download",
-    },
-    Mount {
-        download: ("pnpm", "i install"),
-        files: "pnpm-lock.yaml",
-        line: "RUN --mount=from=pnpm-lock,target=/pnpm-lock /pnpm-lock/install",
-    },
-    Mount {
-        download: ("yarn", "install --frozen-lockfile"),
-        files: "yarn.lock",
-        line: "RUN --mount=from=yarn-lock,target=/yarn-lock /yarn-lock/install",
-    },
+/// The programs that download, the arguments that make them do so, their lock files, and the mount's fields.
+const MOUNTS: [(&str, &str, &str, &str); 6] = [
+    ("cargo", "build fetch --path", "Cargo.lock", "cargo-lock,target=/.cargo"),
+    ("go", "build download", "go.sum", "go-lock,target=/goproxy"),
+    ("npm", "ci i install", "npm-shrinkwrap.json package-lock.json", "npm-lock,target=/npm"),
+    ("pip pip3 poetry uv", "install sync", PYTHON_FILES, "python-lock,target=/python"),
+    ("pnpm", "i install", "pnpm-lock.yaml", "pnpm-lock,target=/pnpm-lock"),
+    ("yarn", "install --frozen-lockfile", "yarn.lock", "yarn-lock,target=/yarn-lock"),
 ];
 
 impl Stage<'_, '_> {
@@ -50,7 +23,7 @@ impl Stage<'_, '_> {
         if is_offline || !self.has_moved() {
             return;
         }
-        for Mount { download: (programs, arguments), files, line: example } in MOUNTS {
+        for (programs, arguments, files, fields) in MOUNTS {
             let mut downloads = line.commands.iter().filter(|command| command.runs(programs, arguments));
             if downloads.all(|command| command.runs(programs, "-g --global -U --upgrade --offline")) {
                 continue;
@@ -61,12 +34,34 @@ impl Stage<'_, '_> {
             let is_named =
                 |path: &str| self.document.lines_up_to(self.index).any(|line| line.text.contains(path));
             if let Some(path) = locked.min_by_key(|path| (!is_named(path), path.contains('/')))
-                && self.state.done.insert(example)
+                && self.state.done.insert(fields)
             {
                 let setting = if path.contains('/') { " (name it under [locks] in cairn.toml)" } else { "" };
-                let text = format!("to build without --allow-network, mount {path}{setting}: {example}");
+                let text = format!(
+                    "to build without --allow-network, mount {path}{setting}: add --mount=from={fields}, and {}",
+                    change(programs, line, path.rsplit('/').next().unwrap_or(&path))
+                );
                 self.outcome.remark(line.range.start, Remark::Suggestion(text));
             }
         }
+    }
+}
+
+/// What must change in the command, for a lock file with this name.
+fn change(tool: &str, line: &Line, file: &str) -> String {
+    let is_mounted =
+        line.text.split_whitespace().any(|word| word.starts_with("--mount") && word.contains(file));
+    match tool {
+        "cargo" => "give cargo --locked".to_owned(),
+        "go" => "put GOPROXY=file:///goproxy before go".to_owned(),
+        // Nothing can be copied over a file that the line mounts.
+        "npm" if is_mounted => format!("give npm --offline; mount {file} from=npm-lock,source=package-lock.json"),
+        "npm" => format!("give npm --offline after `cp /npm/package-lock.json {file}`"),
+        "pnpm" | "yarn" => format!("give the options of {tool} install to /{tool}-lock/install instead"),
+        _ if file.ends_with(".txt") && line.runs("pip pip3", "install") => {
+            "give pip --no-index --find-links /python".to_owned()
+        }
+        _ => "use `pip install --no-index --no-deps -r /python/locked.txt`, with one more -r for each extra or group"
+            .to_owned(),
     }
 }

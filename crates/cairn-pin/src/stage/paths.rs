@@ -9,7 +9,7 @@ use cairn_core::failure::Result;
 
 use super::Stage;
 
-use crate::line::{Line, range};
+use crate::line::{Line, places, range};
 use crate::{Pinned, pallets, versions};
 
 /// Directories that other distributions merge or prefer. A file of one may be in any other of its row.
@@ -38,8 +38,9 @@ impl Stage<'_, '_> {
         if line.is_start_command() && self.original().is_some_and(|original| original.software == "php") {
             self.replace_path(&own, "/usr/local/etc/php-fpm.conf", "/etc/php-fpm.conf");
         }
-        if self.original().is_some() && self.has("user/tini") {
-            self.replace_path(&own, "/sbin/tini", "/usr/bin/tini");
+        // A stage may also have it from a copy of a whole other stage.
+        if self.has_moved() && self.outcome.used.iter().any(|(_, package)| package.as_str() == "user/tini") {
+            self.move_path(&own, "/sbin/tini", "/usr/bin/tini");
         }
     }
 
@@ -66,15 +67,15 @@ impl Stage<'_, '_> {
         let series = versions::series(software, &image.version);
         match software {
             "python" => self.replace_python_version(part, &series),
-            "go" => self.replace_path(part, "/usr/local/go", "/usr/lib/go"),
-            "java" | "jre" => self.replace_path(part, "/opt/java/openjdk", &format!("/usr/lib/jvm/{series}")),
-            "node" => self.replace_path(part, "/nodejs/bin/node", "/usr/bin/node"),
-            "php" => self.replace_path(part, "/usr/local/etc/php-fpm.d/www.conf", "/etc/php-fpm.d/www.conf"),
+            "go" => self.move_path(part, "/usr/local/go", "/usr/lib/go"),
+            "java" | "jre" => self.move_path(part, "/opt/java/openjdk", &format!("/usr/lib/jvm/{series}")),
+            "node" => self.move_path(part, "/nodejs/bin/node", "/usr/bin/node"),
+            "php" => self.move_path(part, "/usr/local/etc/php-fpm.d/www.conf", "/etc/php-fpm.d/www.conf"),
             "postgresql" => {
                 let Some(old) = original.version.as_ref().map(|old| versions::series(software, old)) else {
                     return;
                 };
-                self.replace_path(
+                self.move_path(
                     part,
                     &format!("/usr/lib/postgresql/{old}"),
                     &format!("/usr/lib/postgresql/{series}"),
@@ -91,14 +92,21 @@ impl Stage<'_, '_> {
         }
     }
 
+    /// Corrects a path in the line, and names any other file of the project that uses it.
+    fn move_path(&mut self, part: &Range<usize>, old: &str, new: &str) {
+        self.replace_path(part, old, new);
+        if old != new
+            && self.outcome.searched.insert(old.to_owned())
+            && let Some(file) = self.project.file_with(old)
+        {
+            let file = file.strip_prefix(".").unwrap_or(&file).display();
+            self.warn(part.start, format!("{file} uses {old}: if it runs in this image, write {new}"));
+        }
+    }
+
     fn replace_path(&mut self, part: &Range<usize>, old: &str, new: &str) {
-        let text = &self.document.text[part.clone()];
-        let is_in_name = |c: char| c.is_alphanumeric() || "-_.}".contains(c);
-        for (index, _) in text.match_indices(old) {
-            if !text[..index].ends_with(is_in_name) && !text[index + old.len()..].starts_with(is_in_name) {
-                let start = part.start + index;
-                self.outcome.edits.replace(start..start + old.len(), new);
-            }
+        for start in places(&self.document.text[part.clone()], old).map(|index| part.start + index) {
+            self.outcome.edits.replace(start..start + old.len(), new);
         }
     }
 

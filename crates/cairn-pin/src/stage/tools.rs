@@ -47,9 +47,6 @@ const GNU_OPTIONS: [(&str, &str, &str); 6] = [
     ("tar", "--mtime --owner --sort --transform --wildcards", "core/tar"),
 ];
 
-/// This release still has pkg_resources, and its `setup.py install` still installs dependencies.
-const INSTALL_SETUPTOOLS: &str = "RUN pip install --no-cache-dir setuptools==79.0.1 wheel==0.45.1";
-
 impl Stage<'_, '_> {
     /// Adds the program that the old image is named after.
     pub(super) fn add_bundled_tools(&mut self) {
@@ -113,21 +110,12 @@ impl Stage<'_, '_> {
         if original.has_build_tools() && runs("python3") {
             self.require(line.range.start, "core/python");
         }
-        if original.has_setuptools() && self.needs_setuptools(line) && self.state.done.insert("setuptools") {
-            self.setup.push(INSTALL_SETUPTOOLS.to_owned());
-        }
         if runs("corepack") {
             // Corepack has its own command called yarn, which replaces any other.
-            self.install_with_npm(line, "corepack", "--force corepack@0.34.0");
+            self.install_with_npm(line, "corepack", "--force corepack@0.36.0");
         } else if runs("yarn") && !self.state.done.contains("corepack") {
             self.install_with_npm(line, "yarn", "yarn@1.22.22");
         }
-    }
-
-    fn needs_setuptools(&self, line: &Line) -> bool {
-        line.runs("python python3", "setup.py ./setup.py")
-            || line.runs("pip pip3", "--no-build-isolation")
-            || line.runs("pip pip3", "install") && self.project.imports_pkg_resources()
     }
 
     fn add_build_tools(&mut self, line: &Line, original: &Original) {
@@ -138,23 +126,11 @@ impl Stage<'_, '_> {
                 self.require(offset, "core/python");
             }
         }
-        if !original.has_build_tools() || !(installs_python_packages(line) || installs_node_packages(line)) {
-            return;
-        }
-        if line.text.contains("git+") || self.project.has_git_dependency() {
+        if original.has_build_tools()
+            && (installs_python_packages(line) || installs_node_packages(line))
+            && (line.text.contains("git+") || self.project.has_git_dependency())
+        {
             self.require(offset, "user/git");
-        }
-        let needs =
-            |name| words(&line.text).any(|word| word == name) || self.project.has_python_package(name);
-        if installs_python_packages(line) && needs("psycopg2") {
-            self.require(offset, "user/postgresql");
-        }
-        if installs_python_packages(line) && (needs("mysqlclient") || needs("mariadb")) {
-            self.require(offset, "core/libmariadb core/pkgconf");
-        }
-        if !self.has("core/gcc") && self.state.done.insert("gcc") {
-            let remedy = format!("if a dependency must be compiled, use pallet/{}-dev", original.software);
-            self.warn(offset, format!("this stage no longer has a C compiler: {remedy}"));
         }
     }
 
