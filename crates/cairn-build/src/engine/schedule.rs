@@ -8,6 +8,7 @@
 //! going starts all that does not need what failed.
 
 use std::collections::BinaryHeap;
+use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::{Condvar, Mutex};
 
 /// One piece of work.
@@ -92,11 +93,13 @@ pub fn run<T: Clone + Send, E: Send>(
             let needs = needs.map(|need| guard.results[*need].clone().expect("it was ready"));
             let needs = needs.collect();
             drop(guard);
-            let result = work(place, needs);
+            // After a panic, the other workers would otherwise wait for this task for ever.
+            let result = catch_unwind(AssertUnwindSafe(|| work(place, needs)));
             guard = state.lock().expect("work does not run under the lock");
             guard.running -= 1;
+            changed.notify_all();
             match result {
-                Ok(value) => {
+                Ok(Ok(value)) => {
                     guard.results[place] = Some(value);
                     for &dependent in &dependents[place] {
                         guard.missing[dependent] -= 1;
@@ -105,11 +108,12 @@ pub fn run<T: Clone + Send, E: Send>(
                         }
                     }
                 }
-                Err(error) => {
-                    guard.failed.push((place, error));
+                Ok(Err(error)) => guard.failed.push((place, error)),
+                Err(panic) => {
+                    drop(guard);
+                    resume_unwind(panic);
                 }
             }
-            changed.notify_all();
         }
     };
     std::thread::scope(|scope| {
@@ -170,6 +174,13 @@ mod tests {
         assert_eq!((results, failed), (vec![None, None, None], vec![(0, "broken")]));
         let (results, failed) = run(1, &tasks, OnFailure::KeepGoing, work);
         assert_eq!((results, failed), (vec![None, None, Some(2)], vec![(0, "broken")]));
+    }
+
+    #[test]
+    fn a_panic_ends_the_build_instead_of_hanging_it() {
+        let tasks = [task(&[], 1), task(&[0], 1)];
+        let work = |_, _: Vec<()>| -> Result<(), ()> { panic!("a bug") };
+        assert!(catch_unwind(|| run(2, &tasks, OnFailure::Stop, work)).is_err());
     }
 
     #[test]
