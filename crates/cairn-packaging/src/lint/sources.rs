@@ -17,9 +17,13 @@ use cairn_core::parallel;
 use cairn_core::plan::SourceUrl;
 use cairn_core::store::Store;
 use cairn_core::tree::{OPAQUE, Package, RECIPE};
+use cairn_fetch::index;
 use cairn_packed::archive::Limits;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
+
+/// What the name of Debian's part of a source package contains.
+const PACKAGING: &str = ".debian.tar.";
 
 /// What is to be said about the sources of one package.
 #[derive(Default)]
@@ -166,7 +170,9 @@ fn member_name(url: &SourceUrl) -> Option<String> {
 
 fn missing_fixes(package: &Package, store: &Store) -> Vec<Finding> {
     let mut findings = Vec::new();
-    let fixes = package.needs.sources.iter().filter(|(_, source)| is_fixes(&source.url.file_name()));
+    let urls = Vec::from_iter(package.needs.sources.values().map(|source| source.url.to_string()));
+    let fixes =
+        package.needs.sources.iter().filter(|(_, source)| patches_one_of(&source.url.file_name(), &urls));
     for (checksum, source) in fixes {
         let Ok(file) = store.open_source(checksum) else { continue };
         // What cannot be read is said above.
@@ -181,9 +187,15 @@ fn missing_fixes(package: &Package, store: &Store) -> Vec<Finding> {
     findings
 }
 
-/// Debian's part of a source package.
-fn is_fixes(file: &str) -> bool {
-    file.contains(".debian.tar.")
+/// Whether `file` is Debian's packaging of a release that is among `urls`.
+///
+/// A definition may borrow a patch from the packaging of an older release, whose other CVEs upstream has mostly fixed
+/// since. `update` finds those that it has not, by trying their patches on the source.
+fn patches_one_of(file: &str, urls: &[String]) -> bool {
+    let Some((upload, _)) = file.split_once(PACKAGING) else { return false };
+    let release =
+        index::original(index::upstream(upload.split_once('_').map_or(upload, |(_, version)| version)));
+    urls.iter().any(|url| !url.contains(PACKAGING) && url.contains(release))
 }
 
 fn finding(place: String, message: String, hint: String) -> Finding {
@@ -215,4 +227,30 @@ fn look(store: &Store, checksum: &Digest) -> Result<Looked> {
         }
         Err(error) => Err(error.to_string()),
     }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_checked(packaging: &str, source: &str) -> bool {
+        patches_one_of(packaging, &[source.to_owned(), format!("pool/{packaging}")])
+    }
+
+    #[test]
+    fn a_missing_fix_for_the_release_in_use_is_reported_wherever_the_source_comes_from() {
+        assert!(is_checked("sed_4.9-2+deb13u1.debian.tar.xz", "pool/sed_4.9.orig.tar.xz"));
+        assert!(is_checked("sed_4.9+dfsg1-2.debian.tar.xz", "https://example.org/v4.9/sed.tar.xz"));
+        assert!(is_checked("ncurses_6.6-rc1-2.debian.tar.gz", "pool/ncurses_6.6-rc1.orig.tar.gz"));
+        assert!(!is_checked("sed_4.9.orig.tar.xz", "pool/sed_4.9.orig.tar.xz"));
+    }
+
+    #[test]
+    fn borrowing_one_patch_from_an_older_release_does_not_demand_all_its_others() {
+        assert!(!is_checked("jq_1.7.1-6+deb13u4.debian.tar.xz", "pool/jq_1.8.2.orig.tar.gz"));
+        assert!(!is_checked(
+            "python3.11_3.11.2-6+deb12u9.debian.tar.xz",
+            "https://example.org/Python-3.13.15.tar.xz"
+        ));
+    }
 }
