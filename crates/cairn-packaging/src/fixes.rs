@@ -178,10 +178,12 @@ fn revision(line: &str) -> Option<&str> {
 /// The words behind each `debian-fixes`, or the one behind `grep` in front of `debian/patches/series`.
 fn patterns(definition: &str) -> Vec<String> {
     let unquoted = |word: &str| word.trim_matches(['\'', '"']).to_owned();
-    let end = |word: &&str| !matches!(*word, "&&" | "||" | "|" | ";" | "\\");
+    let end = |word: &&str| !matches!(*word, "&&" | "||" | "|" | ";");
     let mut found = Vec::new();
-    for behind in definition.split("debian-fixes ").skip(1) {
-        found.extend(behind.split_whitespace().take_while(end).map(unquoted));
+    for line in definition.replace("\\\n", " ").lines() {
+        for behind in line.split("debian-fixes ").skip(1) {
+            found.extend(behind.split_whitespace().take_while(end).map(unquoted));
+        }
     }
     for (at, _) in definition.match_indices("debian/patches/series") {
         let mut words = definition[..at].split_whitespace().rev();
@@ -190,8 +192,13 @@ fn patterns(definition: &str) -> Vec<String> {
     found
 }
 
-/// As `grep -E`, for what such patterns are made of: words, `^`, `$`, `|`.
+/// As `grep -E`, for what such patterns are made of: words, `^`, `$`, `|` and groups.
 fn fits(pattern: &str, name: &str) -> bool {
+    if let Some((before, rest)) = pattern.rsplit_once('(')
+        && let Some((group, after)) = rest.split_once(')')
+    {
+        return group.split('|').any(|choice| fits(&format!("{before}{choice}{after}"), name));
+    }
     pattern.split('|').any(|one| {
         let (start, end) = (one.starts_with('^'), one.ends_with('$'));
         let text = one.trim_start_matches('^').trim_end_matches('$');
@@ -231,6 +238,14 @@ mod tests {
             "# CVE-2026-1002: not built.\nRUN grep CVE debian/patches/series | while read -r fix; do :; done";
         assert_eq!(missing(older), ["CVE-2026-1003"]);
         assert_eq!(missing("RUN make").len(), 3);
+    }
+
+    #[test]
+    fn fixes_that_a_group_or_a_continued_line_takes_are_not_reported_as_missing() {
+        let missing = |definition: &str| fixes().missing(definition);
+        assert_eq!(missing("RUN debian-fixes CVE \\\n  '^co(ffee|okie)' \\\n && make"), ["CVE-2026-1002"]);
+        assert_eq!(missing("RUN debian-fixes CVE\nCOPY cookie ."), ["CVE-2026-1002", "CVE-2026-1003"]);
+        assert_eq!(missing("RUN debian-fixes '^(C(V|W)E|build)'"), ["CVE-2026-1002", "CVE-2026-1003"]);
     }
 
     #[test]
