@@ -61,6 +61,7 @@ pub fn lint(package: &Package, tree: &Tree) -> Vec<Finding> {
     linter.stages();
     linter.dependencies();
     linter.labels();
+    linter.quotes();
     linter.pallet(&configs);
     linter.wording();
     linter.habits();

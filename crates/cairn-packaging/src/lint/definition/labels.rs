@@ -1,10 +1,11 @@
 //! What the image says about itself, and words that engines put differently.
 
 use super::Linter;
-use cairn_core::containerfile::{Arg, Kind, Span};
+use cairn_core::containerfile::{Arg, Kind, Pair, Span};
 
 pub(super) const LICENCES: &str = "org.opencontainers.image.licenses";
 pub(super) const VERSION: &str = "org.opencontainers.image.version";
+const FINISH: &str = "core/finish";
 
 impl Linter<'_> {
     pub(super) fn labels(&mut self) {
@@ -32,6 +33,27 @@ impl Linter<'_> {
             self.find(span, "licence", message, "as MIT OR Apache-2.0");
         }
         self.version(labels.get(VERSION).map(String::as_str));
+    }
+
+    /// `finish` reads the Containerfile itself to write the SBOM, and knows less of the syntax than an engine does.
+    pub(super) fn quotes(&mut self) {
+        if !self.package.dependencies().iter().any(|name| name.as_str() == FINISH) {
+            return;
+        }
+        let lines = self.recipe.stages.iter().flat_map(|stage| &stage.instructions);
+        let pairs = lines.flat_map(|line| if let Kind::Label(pairs) = &line.kind { &pairs[..] } else { &[] });
+        for Pair { key, value } in pairs {
+            let is_in_sbom =
+                [LICENCES, VERSION].contains(&key.text.as_str()) || key.text.starts_with("cairn.");
+            if is_in_sbom && !finish_can_read(&value.text) {
+                let message = format!(
+                    "finish would misread the label {}, and write it wrongly into the SBOM",
+                    key.text
+                );
+                let hint = "use double quotes around the whole value, no backslash, and only plain ${NAME}";
+                self.warn(value.span(), "sbom", message, hint.to_owned());
+            }
+        }
     }
 
     /// `ARG VERSION` has one value, and it is that of the label.
@@ -98,6 +120,15 @@ impl Linter<'_> {
     }
 }
 
+fn finish_can_read(value: &str) -> bool {
+    let quoted = value.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    let has_default = |text: &str| {
+        text.split("${").skip(1).any(|rest| rest.split('}').next().is_some_and(|name| name.contains(':')))
+    };
+    let text = quoted.unwrap_or(value);
+    !(text.contains(['"', '\\']) || has_default(text) || quoted.is_none() && text.contains('\''))
+}
+
 /// Names, operators and brackets of an SPDX expression, roughly.
 fn is_licence(text: &str) -> bool {
     let word = |word: &str| {
@@ -107,4 +138,19 @@ fn is_licence(text: &str) -> bool {
     };
     let balanced = text.matches('(').count() == text.matches(')').count();
     balanced && text.replace(['(', ')'], " ").split_whitespace().all(word)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_label_that_would_be_cut_short_in_the_sbom_is_found() {
+        for value in ["MIT", r#""MIT OR Zlib""#, "${VERSION}", "gnu:sed", r#""$A (it's ${B}): c""#] {
+            assert!(finish_can_read(value), "{value}");
+        }
+        for value in ["'MIT OR Zlib'", r"MIT\ OR\ Zlib", r#"MIT" OR "Zlib"#, "${VERSION:-1}"] {
+            assert!(!finish_can_read(value), "{value}");
+        }
+    }
 }
