@@ -72,6 +72,9 @@ const LICENCE_FILES: [&str; 9] = [
     "COPYING.LIB",
 ];
 
+/// Where the project's own licence may be. One in another directory is that of bundled code.
+const LICENCE_DIRECTORIES: [&str; 3] = ["", "doc/", "docs/"];
+
 /// Looks at the top of an archive.
 ///
 /// # Errors
@@ -90,7 +93,7 @@ pub fn project(source: impl Read, limits: Limits) -> Result<Project, Error> {
             content.take(limit).read_to_end(&mut text).map(|_| String::from_utf8_lossy(&text).into_owned())
         };
         let is_top = path.split('/').count() <= 2;
-        if is_top && rank(name).is_some() {
+        if path.split('/').count() <= 3 && rank(name).is_some() {
             texts.push((path.to_owned(), read(MAX_LICENCE)?));
         } else if !fixed_version && licence::has_notice(name) {
             fixed_version = licence::excludes_later_versions(&read(MAX_NOTICE)?);
@@ -101,10 +104,14 @@ pub fn project(source: impl Read, limits: Limits) -> Result<Project, Error> {
     let prefix = root.prefix();
     let top: Vec<&str> =
         files.iter().filter_map(|path| path.get(prefix..)).filter(|path| !path.contains('/')).collect();
-    let mut texts: Vec<(usize, &str, &str)> = texts
-        .iter()
-        .filter_map(|(path, text)| Some((rank(path.get(prefix..)?)?, path.get(prefix..)?, text.as_str())))
-        .collect();
+    let in_directory = |directory: &str| {
+        let ranked = texts.iter().filter_map(|(path, text)| {
+            let path = path.get(prefix..)?;
+            Some((rank(path.strip_prefix(directory)?)?, path, text.as_str()))
+        });
+        Some(Vec::from_iter(ranked)).filter(|found| !found.is_empty())
+    };
+    let mut texts = LICENCE_DIRECTORIES.into_iter().find_map(in_directory).unwrap_or_default();
     texts.sort();
     Ok(Project {
         system: system(&top),
@@ -201,6 +208,17 @@ mod tests {
         ] {
             assert_eq!(system(top), want, "{top:?}");
         }
+    }
+
+    #[test]
+    fn a_licence_among_the_docs_is_found_but_not_that_of_bundled_code() {
+        let found = |paths: &[&str]| {
+            let files = Vec::from_iter(paths.iter().map(|path| (*path, &b"text"[..])));
+            project(&crate::scan::tests::tar(&files)[..], Limits::default()).expect("an archive").licence_file
+        };
+        assert_eq!(found(&["x/a.c", "x/docs/COPYING"]).as_deref(), Some("docs/COPYING"));
+        assert_eq!(found(&["x/COPYING", "x/doc/LICENSE"]).as_deref(), Some("COPYING"));
+        assert_eq!(found(&["x/a.c", "x/zlib/LICENSE"]), None);
     }
 
     #[test]

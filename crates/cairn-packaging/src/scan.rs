@@ -196,18 +196,16 @@ pub fn decode(text: &str) -> Option<Vec<BinaryFile>> {
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
     use cairn_core::tar::{self, Entry, Writer};
     use std::collections::BTreeMap;
     use std::io::Write;
 
-    fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
+    pub(crate) fn tar(files: &[(&str, &[u8])]) -> Vec<u8> {
         let mut entries: BTreeMap<&str, Option<&[u8]>> = BTreeMap::new();
         for (path, bytes) in files {
-            if let Some((dir, _)) = path.split_once('/') {
-                entries.insert(dir, None);
-            }
+            entries.extend(path.match_indices('/').map(|(end, _)| (&path[..end], None)));
             entries.insert(path, Some(bytes));
         }
         let mut writer = Writer::new(Vec::new());

@@ -49,10 +49,15 @@ impl Draft<'_> {
         let (url, file) = self.source();
         let licence = self.looked.licence.unwrap_or("NOASSERTION");
         let mirror = if url.starts_with("${DEBIAN_MIRROR}") { "ARG DEBIAN_MIRROR\n" } else { "" };
-        let unknown = match self.looked.licence {
-            Some(_) => "",
-            None => "# The licence could not be detected: replace NOASSERTION.\n",
+        let unknown = match (self.looked.licence, &self.looked.licence_file) {
+            (Some(_), _) => "",
+            (None, Some(_)) => "# The licence could not be detected: replace NOASSERTION.\n",
+            (None, None) => {
+                "# The licence could not be detected: replace NOASSERTION, and give `finish` its file.\n"
+            }
         };
+        let command =
+            if name.group() == "user" { format!("CMD [\"{}\"]\n", name.base()) } else { String::new() };
         let (build, install) = self.steps();
         let strip = if self.looked.in_directory { " --strip-components=1" } else { "" };
         let benched = has(BENCH);
@@ -78,7 +83,7 @@ impl Draft<'_> {
              RUN {install}{tidy}\n\n\
              FROM scratch AS package\n\
              LABEL org.opencontainers.image.version={version} org.opencontainers.image.licenses={licence}\n\
-             COPY --from=install /home/user/rootfs /\n",
+             COPY --from=install /home/user/rootfs /\n{command}",
             short = name.base(),
             tidy = self.tidy(benched),
         )
@@ -179,6 +184,19 @@ mod tests {
             matches!(name, "core/cmake" | "core/cmake-minimal" | "core/busybox" | "core/workbench")
         };
         (draft.recipe(&has), draft.test(&has))
+    }
+
+    #[test]
+    fn a_new_program_starts_with_docker_run() {
+        let looked = Project { system: System::Make, in_directory: true, licence_file: None, licence: None };
+        let recipe = |name: &str| {
+            let name = name.parse().expect("a name");
+            let draft =
+                Draft { name: &name, version: "1", url: "x", checksum: Digest::of(b""), looked: &looked };
+            draft.recipe(&|_| true)
+        };
+        assert!(recipe("user/tree").ends_with("CMD [\"tree\"]\n"));
+        assert!(!recipe("core/zlib").contains("CMD"));
     }
 
     #[test]
