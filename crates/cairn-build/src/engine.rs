@@ -68,11 +68,10 @@ use workers::Workers;
 pub use attempt::Attempt;
 pub use builder::Builder;
 pub use finished::roots_except;
-pub use measured::Sizes;
+pub use measured::{Sizes, StepTime};
 pub use part::Part;
 use pulled::Prebuilt;
 pub use shell::{Shell, ShellEnd, Streams};
-pub use stage::StepTime;
 
 /// How a build is done. Except for the network and secrets, none of it reaches a result.
 #[derive(Clone, Debug)]

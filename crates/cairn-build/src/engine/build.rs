@@ -6,8 +6,9 @@ use cairn_core::digest::Digest;
 use cairn_core::image::{self, Config};
 use cairn_core::plan::{ImageRef, Plan};
 
+use super::measured::StepTime;
 use super::package::Package;
-use super::stage::{Build, StepTime};
+use super::stage::Build;
 use super::workers::Order;
 use super::{Built, Engine, Sizes};
 use crate::drivers::{self, Foreign};

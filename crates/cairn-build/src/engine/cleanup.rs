@@ -18,19 +18,10 @@ use cairn_core::plan::ImageRef;
 use cairn_core::store;
 use cairn_core::tree::{self, Name};
 
-use super::package::{BUILD_LOCK, Package};
+use super::package::{BUILD_LOCK, Package, Use};
 use super::{Built, Engine};
 use crate::progress::Event;
 use crate::steps::Key;
-
-/// Why a package uses a tree.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Use {
-    /// It is an unpacked layer of this image.
-    Image(ImageRef),
-    /// It is the result of a step with this [trail](trails).
-    Step(Digest),
-}
 
 /// For each instruction that changes files, by its offset in the recipe: a hash of its text and of the instructions
 /// that lead to it.

@@ -9,10 +9,37 @@ use cairn_core::tree::Name;
 
 use super::Engine;
 use super::package::Package;
-use super::stage::StepTime;
 use crate::error::Error;
 use crate::layer;
+use crate::progress;
 use crate::steps::Key;
+
+/// A step, and how long it took when it was executed the last time.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StepTime {
+    /// Which.
+    pub step: progress::Step,
+    /// Where it stands, as `path:line`.
+    pub place: String,
+    /// Wall time, 0 if there was nothing to execute; `None` if it has not run here.
+    pub seconds: Option<f64>,
+    /// CPU time, which other load on the machine does not inflate; `None` if it was not measured.
+    pub cpu_seconds: Option<f64>,
+    /// It was there already.
+    pub cached: bool,
+}
+
+impl StepTime {
+    /// How long steps took in sum.
+    pub fn sum(steps: &[Self]) -> f64 {
+        steps.iter().filter_map(|step| step.seconds).fold(0.0, |a, b| a + b)
+    }
+
+    /// The CPU time of the steps, if all of them were measured.
+    pub fn cpu_sum(steps: &[Self]) -> Option<f64> {
+        steps.iter().map(|step| step.cpu_seconds).sum()
+    }
+}
 
 /// The bytes that a build of one package takes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

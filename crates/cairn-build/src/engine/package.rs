@@ -10,7 +10,6 @@ use cairn_core::plan::{self, ImageRef, Plan};
 use cairn_core::store::{self, Claim, Guard, Lock};
 use cairn_core::tree::{self, Name};
 
-use super::cleanup::Use;
 use super::{Built, Engine};
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
@@ -19,6 +18,15 @@ use crate::record::{BuildRecord, Origin};
 
 /// The lock on a definition is this, followed by its digest.
 pub(super) const BUILD_LOCK: &str = "build-";
+
+/// Why a package uses a tree.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Use {
+    /// It is an unpacked layer of this image.
+    Image(ImageRef),
+    /// It is the result of a step with this trail, as `cleanup` calls the hash of its instructions.
+    Step(Digest),
+}
 
 /// A package with all it is built from.
 pub struct Package<'a> {

@@ -11,8 +11,9 @@ use cairn_core::digest::Digest;
 use cairn_core::plan::Plan;
 use cairn_core::tree::Name;
 
+use super::measured::StepTime;
 use super::package::Package;
-use super::stage::{Build, StepTime};
+use super::stage::Build;
 use super::{Built, Engine};
 use crate::chain::Trees;
 use crate::error::{Cause, Error};

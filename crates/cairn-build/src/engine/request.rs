@@ -5,7 +5,7 @@
 //!    └────to_sandbox()─> cairn_sandbox::Request: the same facts, with places on disk
 //! ```
 //!
-//! What is not in here (the host's environment, users, names, clock, network) cannot
+//! What is not in here (the host's environment, users, names, network) cannot
 //! reach the command. Two machines with equal requests and equal trees give equal
 //! results, as far as the command itself does.
 

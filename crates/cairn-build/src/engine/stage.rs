@@ -23,10 +23,10 @@ use cairn_core::image;
 use cairn_core::plan::{self, Base, CopyFrom, ImageRef, Op, Plan};
 use cairn_core::store;
 
-use super::cleanup::{self, Use};
+use super::cleanup;
 use super::context::BuildContext;
-use super::measured::{self, Sizes};
-use super::package::Package;
+use super::measured::{self, Sizes, StepTime};
+use super::package::{Package, Use};
 use crate::chain::{Chain, MAX_TREES, Tree, set_root_mode};
 use crate::copy::Copy;
 use crate::copy::upper::Upper;
@@ -90,33 +90,6 @@ const MAX_LAYERS: usize = 125;
 
 /// What BuildKit leaves behind where a command ran: it mounts something there.
 const MOUNT_POINTS: [&[u8]; 3] = [b"dev", b"proc", b"sys"];
-
-/// A step, and how long it took when it was executed the last time.
-#[derive(Clone, Debug, PartialEq)]
-pub struct StepTime {
-    /// Which.
-    pub step: progress::Step,
-    /// Where it stands, as `path:line`.
-    pub place: String,
-    /// Wall time, 0 if there was nothing to execute; `None` if it has not run here.
-    pub seconds: Option<f64>,
-    /// CPU time, which other load on the machine does not inflate; `None` if it was not measured.
-    pub cpu_seconds: Option<f64>,
-    /// It was there already.
-    pub cached: bool,
-}
-
-impl StepTime {
-    /// How long steps took in sum.
-    pub fn sum(steps: &[Self]) -> f64 {
-        steps.iter().filter_map(|step| step.seconds).fold(0.0, |a, b| a + b)
-    }
-
-    /// The CPU time of the steps, if all of them were measured.
-    pub fn cpu_sum(steps: &[Self]) -> Option<f64> {
-        steps.iter().map(|step| step.cpu_seconds).sum()
-    }
-}
 
 /// What a step gives besides its tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
