@@ -14,11 +14,10 @@ use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::gate::Gate;
 use cairn_trust::inputs;
 use cairn_trust::judge::Judge;
+use cairn_trust::past::FILE as PAST;
 use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
 use std::path::Path;
-
-const PAST: &str = "trust/past.txt";
 
 /// A task for each file that git could not merge.
 pub fn conflicts(root: &Path) -> Vec<Task> {
@@ -41,8 +40,8 @@ pub fn conflicts(root: &Path) -> Vec<Task> {
 fn resolution(path: &str, sides: [Option<&[u8]>; 2], signatures: impl Fn(&[u8]) -> usize) -> Option<String> {
     let file = quote(path);
     let take = |side: &str| format!("git checkout --{side} -- {file} && git add -- {file}");
-    if !["digests/", "signatures/", "snapshots/", "trust/root/", PAST].iter().any(|top| path.starts_with(top))
-    {
+    let generated = ["digests/", "signatures/", "snapshots/", "trust/root/", &format!("trust/{PAST}")];
+    if !generated.iter().any(|top| path.starts_with(top)) {
         return None;
     }
     Some(match (sides, path.strip_suffix(".sig")) {
@@ -152,7 +151,7 @@ pub fn restore_trust(workspace: &Workspace) -> Option<String> {
         format!("{restore} -- trust")
     } else {
         // Half of a refused root would stop every command. git cleans only directories that its index lacks.
-        format!("{restore} --staged --worktree -- trust && git clean -fdq -- {next} {PAST}")
+        format!("{restore} --staged --worktree -- trust && git clean -fdq -- {next} trust/{PAST}")
     };
     Some(at_top(root, command))
 }
@@ -245,6 +244,7 @@ mod tests {
         for (path, sides, start) in [
             ("packages/core/lib/Containerfile", [signed, other], None),
             ("trust/policy.toml", [signed, other], None),
+            ("trust/past.txt", [other, other], Some("git checkout --theirs")),
             ("digests/core.txt", [other, other], Some("git checkout --theirs")),
             ("trust/root/2/root.json", [signed, other], Some("git checkout --ours")),
             ("trust/root/2/root.json", [other, signed], Some("git checkout --theirs")),
