@@ -70,9 +70,12 @@ impl Agenda {
         let unrecorded = gates.map(|gate| self.subjects(gate, person, Duty::Record));
         let mut commands: Vec<String> =
             gates.iter().zip(&unrecorded).filter_map(|(gate, all)| record(gate, all)).collect();
-        // What is due after that depends on which images change. A package that is new holds nothing up.
-        let is_first_build = gate.recorded().is_empty() && !commands.is_empty();
-        if is_first_build || unrecorded.iter().flatten().any(|subject| subject.image.is_some()) {
+        // What is due after that depends on which images change. A package that is new holds nothing up, unless a
+        // recorded one is built from it: that has no definition yet, and may turn out to be a step back.
+        let is_awaited = |gate: &Gate| gate.recorded().keys().any(|name| gate.subject(name).is_none());
+        let comes_first =
+            !commands.is_empty() && (gate.recorded().is_empty() || gates.into_iter().any(is_awaited));
+        if comes_first || unrecorded.iter().flatten().any(|subject| subject.image.is_some()) {
             return Ok(commands);
         }
         let (shown, signs_snapshot) =
