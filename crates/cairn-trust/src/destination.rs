@@ -1,8 +1,11 @@
 //! A directory or registry that a tree is about to be published to. Its users have accepted what it holds, so the
 //! tree must carry on from there. Only signed files decide that.
 
+use crate::bundle::Bundle;
+use crate::collect;
 use crate::directory::{self, Evidence, KnownRoot, Trust};
 use crate::expiry;
+use crate::freshness::Candidate;
 use crate::gate::Gate;
 use crate::history::History;
 use crate::judge::Judge;
@@ -17,6 +20,7 @@ use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare
 /// two publications, and gives no permit.
@@ -103,9 +107,7 @@ pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
     if unserved.is_empty() {
         return None;
     }
-    // The destination may still have an earlier root. [`check`] makes sure that the tree's follows from it.
-    let root = roots(published).into_iter().rfind(|root| root.version <= judge.trust.known.version)?;
-    let theirs = Gate::published(Judge::open(published, Some(root), None, judge.now).ok()?);
+    let theirs = Gate::published(open(published, judge)?);
     let (name, platform) =
         unserved.iter().find(|(name, platform)| theirs.on(*platform).verdict(name).is_trusted())?;
     let is_rejected = gate.on(*platform).verdict(name).status().is_rejected();
@@ -114,20 +116,84 @@ pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
         .then(|| format!("{name} {fault} for {platform}, so publishing now locks out its users"))
 }
 
-/// Nothing waits if the destination is about to expire, or believes a key that is now revoked, or accepts an image
-/// that is now disputed or withdrawn. Bad news about an image that it has never released is not urgent there.
+/// The gate to publish with when the tree would lock users out, and yet has bad news or a renewal that cannot wait.
+/// It adds the tree's signatures to the destination's own root and images.
+///
+/// There is none for a revocation or an expiring root, because only the new root helps then.
+pub fn only_urgent_news(published: &Evidence, gate: &Gate) -> Option<Gate> {
+    let judge = gate.judge().ok()?;
+    if unserved(gate).is_empty() || reason_to_wait(published, gate).is_some() {
+        return None;
+    }
+    check(published, gate).ok()?;
+    let (before, own) = (Gate::published(open(published, judge)?), collect::bundle(gate).ok()?);
+    // With all snapshots if possible, else with the pending ones, else with none.
+    [0, judge.last_complete()?.number, i64::MAX].into_iter().find_map(|skipped| {
+        let news = published.lacking(signatures(&own, skipped));
+        let held = gate.judged_by(&Rc::new(open(&published.with(news), judge)?));
+        let (bundle, after) = collect::publication(&held).ok()?;
+        let is_enough = reason_to_wait(&Evidence::Bundle(bundle), gate).is_some();
+        (is_enough && keeps_images(&before, &after, gate)).then_some(held)
+    })
+}
+
+/// The files of `signatures/`, and those of the snapshots after number `skipped`.
+fn signatures(bundle: &Bundle, skipped: i64) -> Bundle {
+    let number = |path: &str| path.strip_prefix("snapshots/")?.split_once('/')?.0.parse::<i64>().ok();
+    let mut kept = bundle.clone();
+    kept.files.retain(|path, _| path.starts_with("signatures/") || number(path) > Some(skipped));
+    kept
+}
+
+/// Whether no image is new, so that an old policy releases nothing, and none is lost unless `ours` rejects it.
+fn keeps_images(before: &Gate, after: &Gate, ours: &Gate) -> bool {
+    Platform::ALL.into_iter().all(|platform| {
+        let [before, after, ours] = [before, after, ours].map(|gate| gate.on(platform));
+        let is_lost = |(name, image): (&Name, &Digest)| {
+            before.verdict(name).is_trusted()
+                && !after.verdict(name).is_trusted()
+                && !ours.verdict_on(name, *image).status().is_rejected()
+        };
+        after.recorded().iter().all(|(name, image)| before.recorded().get(name) == Some(image))
+            && !before.recorded().iter().any(is_lost)
+    })
+}
+
+/// The destination may still have an earlier root. [`check`] makes sure that the tree's follows from it.
+fn open(published: &Evidence, tree: &Judge) -> Option<Judge> {
+    let root = roots(published).into_iter().rfind(|root| root.version <= tree.trust.known.version)?;
+    Judge::open(published, Some(root), None, tree.now).ok()
+}
+
+/// Nothing waits if the destination needs the tree's renewal, or believes a key that is now revoked, or accepts an
+/// image that is now disputed or withdrawn. Bad news about an image that it has never released is not urgent.
 fn can_wait(theirs: &Gate, ours: &Gate) -> Option<bool> {
     let (site, tree) = (theirs.judge().ok()?, ours.judge().ok()?);
-    let deadline = expiry::of_snapshot(site.snapshot().ok()?, &site.trust.policy, site.now);
-    let days_left = deadline.days_left.min((site.trust.root.expires - site.now) / DAY);
     // A retired key keeps its statements, so only a revocation can mean that users run a thief's images.
     let counts = |key: &Key| key.revoked.is_none() || !key.kept.is_empty();
     let mut keys = site.trust.people.iter().flat_map(|person| &person.keys).filter(|key| counts(key));
     let keeps_keys =
         keys.all(|key| tree.trust.people.owner(&key.fingerprint).is_some_and(|(_, key)| counts(key)));
-    let mut released = site.history().ok()?.snapshots().flat_map(|one| &one.entries);
-    let has_news = released.any(|entry| is_news(entry, theirs, ours).unwrap_or(true));
-    Some(days_left >= expiry::LAST_DAYS && keeps_keys && !has_news)
+    let released = site.history().ok()?.snapshots().flat_map(|one| &one.entries);
+    let news = Vec::from_iter(released.filter(|entry| is_news(entry, theirs, ours).unwrap_or(true)));
+    // The tree also calls an image disputed if its line in digests/ is out of date, which no client would learn.
+    let has_news = !news.is_empty() && {
+        let (_, clients) = collect::publication(ours).ok()?;
+        news.iter().any(|entry| is_news(entry, theirs, &clients).unwrap_or(true))
+    };
+    Some(!needs_renewal(site, tree)? && keeps_keys && !has_news)
+}
+
+/// Whether the site's snapshot or root is about to expire, and the tree has a later one.
+fn needs_renewal(site: &Judge, tree: &Judge) -> Option<bool> {
+    let (snapshot, Trust { policy, root, .. }) = (site.snapshot().ok()?, &site.trust);
+    let is_enough =
+        |one: &&Candidate| one.is_complete || one.signers.len() >= policy.snapshot.threshold as usize;
+    let has_snapshot = tree.recent.iter().filter(is_enough).any(|one| one.seen.number > snapshot.number);
+    Some(
+        has_snapshot && expiry::of_snapshot(snapshot, policy, site.now).days_left < expiry::LAST_DAYS
+            || tree.trust.root.version > root.version && (root.expires - site.now) / DAY < expiry::LAST_DAYS,
+    )
 }
 
 /// Whether the tree objects to this very entry, and the destination does not. An inherited objection may come from a

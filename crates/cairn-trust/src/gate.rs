@@ -100,6 +100,12 @@ impl Gate {
         }
     }
 
+    /// The same definitions and pins, under other signatures.
+    pub(crate) fn judged_by(&self, judge: &Rc<Judge>) -> Gate {
+        let other = self.other.as_ref().map(|other| Box::new(other.judged_by(judge)));
+        Gate { other, judge: Ok(judge.clone()), cache: Cache::default(), ..self.clone() }
+    }
+
     fn unrecorded_input(&self, name: &Name) -> Option<&Name> {
         match &self.source {
             Source::Tree { unrecorded_input, .. } => unrecorded_input.get(name),

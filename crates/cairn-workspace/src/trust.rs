@@ -59,14 +59,18 @@ impl Workspace {
     }
 
     /// The gate for publishing over earlier evidence. It fails unless the tree carries on from that evidence, and it
-    /// knows the bad news there.
-    pub fn catch_up(&self, gate: Gate, published: &Evidence) -> Result<Gate> {
+    /// knows the bad news there. If the tree would lock users out, it may carry only what cannot wait.
+    pub fn catch_up(&self, mut gate: Gate, published: &Evidence) -> Result<Gate> {
         destination::check(published, &gate)?;
-        if !gate.judge().map_or(Ok(false), |judge| judge.learn(published))? {
-            return Ok(gate);
+        if gate.judge().map_or(Ok(false), |judge| judge.learn(published))? {
+            self.ui.warn(
+                "the destination has disputes or withdrawals that this tree lacks; they stay published",
+            );
+            gate = self.gate()?;
         }
-        self.ui.warn("the destination has disputes or withdrawals that this tree lacks; they stay published");
-        self.gate()
+        let Some(held) = destination::only_urgent_news(published, &gate) else { return Ok(gate) };
+        self.ui.note("Some images are not trusted yet, so the destination gets only new signatures.");
+        Ok(held)
     }
 
     /// Holds the project to the fingerprint from `--root`, for this command and all later ones.
