@@ -46,15 +46,23 @@ pub fn platforms(gate: &Gate, judge: &Judge, named: &[Objection]) -> Result<BTre
 }
 
 /// A package whose released image nobody objects to, and whose new one would be refused: somebody objects to it or to
-/// an input, or it still lacks signatures when the release is about to expire. `judge` and `named` may be newer than
-/// the gate's verdicts.
+/// an input, or it still lacks signatures when the release needs a new snapshot at once. `judge` and `named` may be newer
+/// than the gate's verdicts.
 fn blocked_update<'a>(gate: &'a Gate, judge: &Judge, named: &[Objection]) -> Result<Option<&'a Name>> {
     let Some(release) = judge.last_complete() else { return Ok(None) };
     let deadline = expiry::of_snapshot(release, &judge.trust.policy, judge.now);
     // The first signer of a snapshot locks nobody out, and the second may bring the missing votes.
     let could_complete = judge.trust.policy.snapshot.threshold == 1
         || judge.recent.iter().any(|one| one.seen.number > release.number);
-    let cannot_wait = deadline.is_due && deadline.days_left < expiry::LAST_DAYS && could_complete;
+    let is_ending = deadline.is_due && deadline.days_left < expiry::LAST_DAYS;
+    let passes = |entry| {
+        let question = Question::about(entry, judge.now)?;
+        let found = judge.trust.signatures(&question.name, &question.definition).ok()?;
+        decide(&question, &found.signed, judge.trust.rules()).ok()
+    };
+    // A new root can leave the release without enough signers, while its images keep their votes.
+    let lacks_signers = judge.snapshot().is_err() && release.entries.iter().any(|one| passes(one).is_some());
+    let cannot_wait = could_complete && (is_ending || lacks_signers);
     let mut blocked = BTreeSet::new();
     for subject in gate.subjects() {
         let (name, Some(image)) = (&subject.name, subject.image) else { continue };
