@@ -145,6 +145,12 @@ impl Agenda {
         let unusable = proposal.check_names().err().map(|why| why.what);
         match proposal.current() {
             Some(root) if proposal.is_pending() => {
+                if let command @ Some(_) = proposal.command_to_record(root) {
+                    let text =
+                        format!("root {} again, with what was decided since its proposal", root.version);
+                    agenda.tasks.push(Task { people: roots, command, ..Task::new(Duty::ProposeRoot, text) });
+                    return agenda;
+                }
                 let mut awaited = proposal.awaited(root);
                 // Somebody who leaves is asked only if the others are too few.
                 if awaited.iter().any(|person| roots.contains(person)) {

@@ -18,6 +18,7 @@
 pub mod authority;
 pub mod bundle;
 pub mod collect;
+pub mod decided;
 pub mod destination;
 pub mod directory;
 pub mod envelope;

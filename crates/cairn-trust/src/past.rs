@@ -10,14 +10,7 @@
 //! thief could go on signing with a revoked key, and choose the date. No line here makes a snapshot current or
 //! counts as a vote.
 
-use crate::directory::{DirectoryError, Evidence, Trust, TrustFiles, WITHDRAWALS, signature_directory};
-use crate::envelope::{self, MAX_FILE};
-use crate::freshness::Stale;
-use crate::history::History;
-use crate::quorum::{self, Question};
 use crate::roots::SeenSnapshot;
-use crate::statement::{Root, Statement};
-use crate::withdrawals;
 use cairn_core::digest::Digest;
 use std::collections::BTreeSet;
 
@@ -29,22 +22,8 @@ pub const FILE: &str = "past.txt";
 pub struct Past(pub BTreeSet<String>);
 
 impl Past {
-    pub fn read(files: &TrustFiles) -> Past {
-        let text = files.0.get(FILE).map(|bytes| String::from_utf8_lossy(bytes)).unwrap_or_default();
-        Past(text.split_terminator('\n').map(str::to_owned).collect())
-    }
-
-    /// Everything that a quorum has decided, counted by this root and its files, whoever has signed them.
-    pub fn under(evidence: &Evidence, root: &Root, files: TrustFiles, now: i64) -> Result<Past, Stale> {
-        let trust = Trust::unchecked(evidence, (root.clone(), Digest::of(b"")), files)?;
-        let mut lines = trust.past.0.clone();
-        lines.extend(
-            History::read(&trust)?.seen().map(|one| format!("released {} {}", one.number, one.digest)),
-        );
-        let ended = withdrawals::ended(&trust.open_all(WITHDRAWALS)?.signed, trust.rules());
-        lines.extend(ended.into_iter().map(|(withdrawal, image)| reinstated(withdrawal, image)));
-        lines.extend(settlements(&trust, now)?);
-        Ok(Past(lines))
+    pub(crate) fn parse(bytes: &[u8]) -> Past {
+        Past(String::from_utf8_lossy(bytes).split_terminator('\n').map(str::to_owned).collect())
     }
 
     pub(crate) fn releases(&self) -> impl Iterator<Item = SeenSnapshot> {
@@ -63,44 +42,19 @@ impl Past {
     }
 
     /// `objection` is named as in a settlement.
-    pub(crate) fn has_settled(&self, question: &Question, objection: &str) -> bool {
-        self.0.contains(&settled(question, objection))
+    pub(crate) fn has_settled(&self, definition: Digest, image: Digest, objection: &str) -> bool {
+        self.0.contains(&settled(definition, image, objection))
     }
 }
 
-fn reinstated(withdrawal: Digest, image: Digest) -> String {
+pub(crate) fn released(SeenSnapshot { number, digest }: SeenSnapshot) -> String {
+    format!("released {number} {digest}")
+}
+
+pub(crate) fn reinstated(withdrawal: Digest, image: Digest) -> String {
     format!("reinstated {image} {withdrawal}")
 }
 
-fn settled(Question { definition, image, .. }: &Question, objection: &str) -> String {
+pub(crate) fn settled(definition: Digest, image: Digest, objection: &str) -> String {
     format!("settled {definition} {image} {objection}")
-}
-
-/// Verifies only the directories that have a settlement.
-fn settlements(trust: &Trust, now: i64) -> Result<Vec<String>, DirectoryError> {
-    let (packages, mut lines) = (trust.evidence.signed_packages()?, Vec::new());
-    for path in trust.evidence.signature_paths()? {
-        let bytes = trust.evidence.read(&path, MAX_FILE).unwrap_or_default();
-        let Some(Statement::Settlement(said)) = envelope::peek(&bytes) else { continue };
-        let (directory, _) = path.rsplit_once('/').unwrap_or_default();
-        let Some(name) =
-            packages.iter().find(|name| signature_directory(name, &said.definition) == directory)
-        else {
-            continue;
-        };
-        let question = Question {
-            name: name.clone(),
-            version: String::new(),
-            definition: said.definition,
-            image: said.image,
-            platform: said.platform,
-            now,
-            named: Vec::new(),
-        };
-        let ended =
-            quorum::settled(&question, &trust.open_all(directory)?.signed, trust.rules(), said.settles);
-        // A line feed in a name would add a line of the settler's choice.
-        lines.extend(ended.iter().filter(|name| !name.contains('\n')).map(|name| settled(&question, name)));
-    }
-    Ok(lines)
 }

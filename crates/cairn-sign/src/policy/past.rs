@@ -2,8 +2,10 @@
 //! the file, and each signer's cairn checks it against the accepted root.
 
 use super::Proposal;
+use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text::{count, visible_line};
+use cairn_trust::decided;
 use cairn_trust::directory::TrustFiles;
 use cairn_trust::past::{FILE, Past};
 use cairn_trust::statement::Root;
@@ -12,8 +14,8 @@ use std::collections::BTreeSet;
 impl Proposal {
     /// Sets the file in memory to what the accepted root has in it, and what `root` would otherwise forget.
     pub(super) fn record_past(&mut self, root: &Root) {
-        self.set_past(&self.accepted_files().map(|(_, files)| Past::read(&files)).unwrap_or_default());
-        let mut past = Past::read(&self.files);
+        self.set_past(&self.accepted_files().map(|(_, files)| files.past()).unwrap_or_default());
+        let mut past = self.files.past();
         // Junk in the tree must not stop a revocation. The signers are warned instead.
         past.0.extend(self.forgotten_by(root).unwrap_or_default());
         self.set_past(&past);
@@ -23,11 +25,11 @@ impl Proposal {
     /// withdrawal, or make up a release.
     pub(super) fn check_past(&self) -> Result<()> {
         let Some((accepted, files)) = self.accepted_files() else { return Ok(()) };
-        let (claimed, recorded) = (Past::read(&self.files), Past::read(&files));
+        let (claimed, recorded) = (self.files.past(), files.past());
         if claimed.0.is_subset(&recorded.0) {
             return Ok(());
         }
-        let known = Past::under(&self.evidence, accepted, files, self.now).unwrap_or(recorded);
+        let known = decided::under(&self.evidence, accepted, files, self.now).unwrap_or(recorded);
         match claimed.0.difference(&known.0).next() {
             None => Ok(()),
             Some(line) => Err(Failure::failed(format!(
@@ -46,9 +48,19 @@ impl Proposal {
             Ok(lines) => format!("forgets {} of earlier quorums", count(lines.len(), "decision")),
             Err(why) => format!("may forget what earlier quorums decided, because {}", why.what),
         };
-        Some(format!(
-            "Warning: this root {what}. To record them, propose it again with cairn policy propose."
-        ))
+        let command = self.command_to_record(root).unwrap_or("cairn policy propose".to_owned());
+        Some(format!("Warning: this root {what}. To record them, propose it again with {command}."))
+    }
+
+    /// The command that proposes the same root again, if it leaves out a decision. The accepted root stays in force
+    /// while this one is pending, so its quorums go on deciding.
+    pub fn command_to_record(&self, root: &Root) -> Option<String> {
+        let days = u32::try_from(root.expires.saturating_sub(self.now + 1) / DAY + 1).ok()?;
+        // A command that would fail must not stand in the way of a revocation.
+        let would_work =
+            self.check_names().is_ok() && root.threshold <= self.roots_after(self.now).len() as i64;
+        (would_work && !self.forgotten_by(root).ok()?.is_empty())
+            .then(|| format!("cairn policy propose --threshold {} --days {days}", root.threshold))
     }
 
     fn forgotten_by(&self, root: &Root) -> Result<BTreeSet<String>> {
@@ -57,7 +69,8 @@ impl Proposal {
             return Ok(BTreeSet::new());
         };
         let under = |root, files| {
-            Past::under(&self.evidence, root, files, self.now).map_err(|why| Failure::failed(why.to_string()))
+            decided::under(&self.evidence, root, files, self.now)
+                .map_err(|why| Failure::failed(why.to_string()))
         };
         Ok(&under(accepted, files)?.0 - &under(root, self.files.clone())?.0)
     }

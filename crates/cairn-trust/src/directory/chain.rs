@@ -6,7 +6,6 @@ use super::{
     root_directory, root_signers, root_versions,
 };
 use crate::envelope::Keyring;
-use crate::past::Past;
 use crate::policy::Algorithms;
 use crate::roots::{self, Signers, Unaccepted};
 use crate::statement::Root;
@@ -45,7 +44,7 @@ impl Trust {
         let people = files.people()?;
         let policy = files.policy(&people)?;
         Ok(Trust {
-            past: Past::read(&files),
+            past: files.past(),
             keyring: files.keyring(&people, &policy)?,
             known: KnownRoot { version: root.version, digest },
             pending: None,

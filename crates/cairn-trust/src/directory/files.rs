@@ -2,6 +2,7 @@
 
 use super::{DirectoryError, Evidence, Result, copy_of_file, refuse_conflict};
 use crate::envelope::Keyring;
+use crate::past::{self, Past};
 use crate::people::{Key, People, Person, is_file as is_trusted_name};
 use crate::policy::Policy;
 use crate::statement::Root;
@@ -42,6 +43,11 @@ impl TrustFiles {
     /// What a root document says of them.
     pub fn digests(&self) -> Vec<(String, Digest)> {
         self.0.iter().map(|(path, bytes)| (path.clone(), Digest::of(bytes))).collect()
+    }
+
+    /// What they record of earlier quorums.
+    pub fn past(&self) -> Past {
+        self.0.get(past::FILE).map(|bytes| Past::parse(bytes)).unwrap_or_default()
     }
 
     /// Whether they are what the root document lists: no other, none missing.
@@ -133,7 +139,7 @@ impl TrustFiles {
 
     /// Files that are neither the policy nor a person's, nor named by a person.
     pub fn strangers(&self, people: &People) -> Vec<&str> {
-        let mut known = BTreeSet::from(["policy.toml", crate::past::FILE].map(str::to_owned));
+        let mut known = BTreeSet::from(["policy.toml", past::FILE].map(str::to_owned));
         for person in people.iter() {
             known.insert(format!("keys/{}/person.toml", person.id));
             known.extend(person.keys.iter().flat_map(|key| self.kept_lists(&person.id, key)));

@@ -104,7 +104,7 @@ impl Objections {
 
     pub fn is_settled(&self, question: &Question, name: &String, rules: Rules<'_>) -> bool {
         let roots = self.roots(|(_, right, settles)| *right == question.image && settles.contains(name));
-        roots >= rules.root_threshold || rules.past.has_settled(question, name)
+        roots >= rules.root_threshold || rules.past.has_settled(question.definition, question.image, name)
     }
 
     /// How many roots' newest settlement is so.
