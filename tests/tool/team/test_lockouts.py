@@ -44,7 +44,10 @@ class Releases(unittest.TestCase):
         self.assertIn("Do not update", str(team.status()["notes"]))
         team.turn("ada", "cairn withdraw app --as ada")
         team.obey("ada", unless="--settle")
-        self.assertIn(team.verdict(), ("withdrawn", "disputed"), "bad news about what users have does not wait")
+        self.assertEqual(team.verdict(), "withdrawn", "bad news about what users have does not wait")
+        self.assertEqual(team.verdict("core/curl"), "trusted", "and does not bring the disputed release along")
+        team.work()
+        self.assertEqual(team.verdict(f"core/curl@{team.image('core/curl')}"), "trusted")
 
     def test_an_update_without_votes_does_not_spoil_the_renewal(self) -> None:
         team = Team()
@@ -66,6 +69,37 @@ class Releases(unittest.TestCase):
             self.assertEqual((team.verdict(), (SITE / "trust/root/2").exists()), ("trusted", False))
             team.work()
             self.assertEqual((team.verdict(), (SITE / "trust/root/2").exists()), ("trusted", True))
+
+    def test_bad_news_and_renewals_do_not_bring_a_stricter_policy_along(self) -> None:
+        for setting in "reproducers", "threshold":
+            team = Team()
+            change_policy(team, setting)
+            team.people.remove("eve")
+            team.work()
+            team.turn("bob", "cairn withdraw --as bob docs")
+            team.work()
+            self.assertEqual([team.verdict(), team.verdict("core/docs")], ["trusted", "withdrawn"])
+            team.day = 29
+            team.work()
+            team.day = 35
+            self.assertEqual([team.verdict(), team.verdict("core/docs")], ["trusted", "withdrawn"])
+            self.assertTrue(team.skopeo_takes())
+            team.people.append("eve")
+            team.work()
+            self.assertEqual((team.verdict(), (SITE / "trust/root/2").exists()), ("trusted", True))
+
+    def test_an_update_without_votes_does_not_prolong_the_outage_after_a_revocation(self) -> None:
+        team = Team()
+        released = team.image()
+        for who in "ada", "eve":
+            team.turn(who, f"cairn sign --as {who} --snapshot {'--renew' * (who == 'ada')}")
+        team.define("core/ssl", "updated")
+        team.obey("ada")
+        team.turn("ada", "cairn key revoke eve")
+        team.obey("ada")
+        team.turn("bob", "cairn policy sign --as bob && cairn sign --as bob --snapshot")
+        team.obey("ada")
+        self.assertEqual((team.verdict(f"{PALLET}@{released}"), (SITE / "trust/root/2").exists()), ("trusted", True))
 
     def test_a_removal_needs_signatures_and_withdraws_nothing(self) -> None:
         team = Team()
@@ -96,6 +130,22 @@ class Past(unittest.TestCase):
         team.turn("eve", f"git restore --source={first} packages digests")
         self.assertIn("step-back", {task["kind"] for task in team.status("eve")["due"]})
         team.run("eve", f"cairn withdraw --as eve {PALLET}@{old}")
+
+    def test_a_root_remembers_what_was_decided_while_it_was_pending(self) -> None:
+        team = Team()
+        first = team.run("ada", "git rev-parse HEAD").strip()
+        team.turn("ada", "cairn key revoke bob && cairn policy propose --days 200 && cairn policy sign --as ada")
+        team.define(PALLET, "fixed")
+        team.turn("ada", "cairn build --update && cairn sign --as ada --propose --vote --snapshot")
+        team.turn("bob", "cairn build && cairn review --as bob --due && cairn sign --as bob --review --vote --snapshot")
+        for who, option in ("ada", ""), ("ada", "--undo"), ("bob", "--undo"):
+            team.turn(who, f"cairn withdraw {option} --as {who} docs")
+        team.people = ["eve", "ada"]
+        team.work()
+        self.assertEqual([team.verdict(), team.verdict("core/docs")], ["trusted"] * 2)
+        self.assertIn("cairn policy propose --threshold 2 --days 200", team.typed["eve"])
+        team.turn("eve", f"git restore --source={first} packages digests")
+        self.assertIn("step-back", {task["kind"] for task in team.status("eve")["due"]})
 
     def test_higher_thresholds_revive_no_bad_news(self) -> None:
         team = Team()
@@ -138,6 +188,16 @@ class Progress(unittest.TestCase):
         team.run("bob", " && ".join(team.status("bob")["next"]["bob"]))
         self.assertEqual(team.touches("bob"), 0)
         self.assertEqual(team.status("bob")["next"]["bob"], ["cairn sign --as bob --review --vote --snapshot"])
+
+    def test_a_missing_digest_does_not_make_status_pass_over_a_step_back(self) -> None:
+        team = Team()
+        team.define(PALLET, "fixed")
+        team.work()
+        team.define(PALLET, "first")
+        team.run("ada", "sed -i '/ curl /d' digests/core.txt")
+        (build,) = team.status()["next"]["ada"]
+        team.run("ada", build)
+        self.assertIn("step-back", {task["kind"] for task in team.status()["due"]})
 
     def test_a_file_that_git_ignores_does_not_start_snapshots_for_ever(self) -> None:
         team = Team()

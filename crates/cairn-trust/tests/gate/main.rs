@@ -2,11 +2,14 @@
 
 mod bad_news;
 mod current;
+mod destination;
 mod freshness;
 mod memory;
 mod older;
+mod past;
 mod pins;
 mod platforms;
+mod podman;
 mod published;
 mod removed;
 mod team;

@@ -3,12 +3,13 @@
 use crate::team::*;
 use cairn_core::digest::Digest;
 use cairn_core::platform::Platform::{self, Amd64, Arm64};
+use cairn_trust::directory::Evidence;
 use cairn_trust::gate::{Accept, Gate};
 use cairn_trust::pins::Pin;
 use cairn_trust::publisher::Publisher;
 use cairn_trust::statement::Snapshot;
 use cairn_trust::verdict::Status::*;
-use cairn_trust::{collect, index};
+use cairn_trust::{collect, destination, index};
 
 const APP: &str = "app/main";
 const PINNED: &str = "base.example/core/top";
@@ -203,4 +204,19 @@ fn a_pinned_index_falls_only_on_the_platform_whose_image_is_withdrawn() {
     base.withdraw("eve", &base.subject_on(Arm64, TOP));
     let gate = client(&app, &Sites { index: Some(index), ..sites([("base.example", &base)]) });
     assert_eq!(Platform::ALL.map(|on| gate.on(on).verdict(&name(APP)).status()), [Trusted, Withdrawn]);
+}
+
+#[test]
+fn bad_news_about_a_pin_goes_out_while_a_stricter_policy_waits() {
+    let base = Team::released();
+    let mut app = application(&base, PINNED, image("top 1"));
+    app.add(BASE, SCRATCH, "own base");
+    app.release(2);
+    let site = Evidence::Bundle(app.bundle().into());
+    app.change_policy(2, "reproducers=2", "reproducers=3");
+    base.withdraw("eve", &base.subject(TOP));
+    let gate = app.opened().expect("a gate").follow_pins(&sites([("base.example", &base)]));
+    let held = destination::only_urgent_news(&site, &gate).expect("only the news");
+    let client = app.client_of(&collect::bundle(&held).expect("a bundle"));
+    assert_eq!([APP, BASE].map(|package| client.verdict(&name(package)).status()), [Withdrawn, Trusted]);
 }

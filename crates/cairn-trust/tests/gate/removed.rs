@@ -1,10 +1,9 @@
-//! Packages that leave the tree, and releases that lose their signers.
+//! Packages that leave the tree.
 
 use crate::team::*;
 use cairn_core::platform::Platform;
 use cairn_trust::bundle::DROPPED;
-use cairn_trust::directory::{TrustFiles, read_root};
-use cairn_trust::past::Past;
+use cairn_trust::inputs;
 use cairn_trust::statement::{Objection, Snapshot};
 use cairn_trust::verdict::Status::{self, *};
 
@@ -69,17 +68,91 @@ fn a_disputed_update_of_a_tool_spares_the_released_image_that_it_gives_again() {
 }
 
 #[test]
-fn a_release_that_loses_a_signer_still_supersedes_the_one_before() {
-    let mut team = Team::released();
-    team.update();
-    team.subjects().iter().for_each(|subject| team.endorse(subject));
-    team.sign_snapshot(&["ada", "eve"], team.snapshot(2));
-    let (evidence, files) = (team.evidence(), TrustFiles::read(&team.evidence()).expect("trust/"));
-    let past = Past::under(&evidence, &read_root(&evidence, 1).expect("a root").0, files, team.now);
-    team.write("trust/past.txt", Vec::from_iter(past.expect("the past").0).join("\n"));
-    team.write_person("eve", "'reproducer','root'", "");
-    team.sign_root(2, &TWO);
-    assert_verdict(&team.client().verdict(&name(BASE)), Unvouched, "snapshot 2: 1 of 2 maintainers");
-    team = team.with_packages();
-    assert_verdict(&team.gate().verdict(&name(BASE)), Refused, "a rollback: snapshot 2");
+fn a_removal_is_no_bad_news() {
+    let (team, removal) = without_base();
+    team.sign_snapshot(&["ada"], Snapshot { objections: vec![removal.clone()], ..team.snapshot(3) });
+    assert_eq!(team.remembering().judge().expect("signers").named, []);
+    assert!(!team.path("trust.objections").exists());
+    team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    assert_verdict(&team.gate().verdict_on(&name(BASE), image("base 1")), Replaced, "has no current image");
+}
+
+#[test]
+fn an_old_removal_withdraws_the_images_before_it_even_if_they_are_restored() {
+    let (mut team, _) = without_base();
+    team.release(3);
+    assert_verdict(&team.client().verdict(&name(BASE)), Withdrawn, "withdrawn in snapshot 3");
+    team.add(BASE, SCRATCH, "base 1");
+    assert_verdict(&team.gate().verdict(&name(BASE)), Withdrawn, "withdrawn in snapshot 3");
+}
+
+#[test]
+fn an_old_removal_spares_the_images_that_are_released_after_it() {
+    let (mut team, _) = without_base();
+    team.release(3);
+    for number in [4, 5] {
+        team.add(BASE, &format!("{SCRATCH}\nLABEL version={number}"), &format!("base {number}"));
+        team.release(number);
+    }
+    assert_eq!(team.gate().verdict_on(&name(BASE), image("base 4")).status(), Replaced);
+}
+
+#[test]
+fn only_a_later_snapshot_can_remove_a_package() {
+    let (team, _) = without_base();
+    team.sign_snapshot(&["eve"], team.snapshot(2));
+    assert_eq!(statuses(&team.client()), [Trusted; 2]);
+}
+
+#[test]
+fn a_package_that_is_left_out_for_an_objection_to_it_keeps_its_older_images() {
+    for (objection, status) in [
+        ("new", Replaced),
+        ("new, without the text of its definition", Replaced),
+        ("repeated dispute", Replaced),
+        ("to an update", Replaced),
+        ("to another package", Withdrawn),
+        ("repeated, to an update", Withdrawn),
+    ] {
+        let mut team = Team::released();
+        team.update();
+        let (top, before) = (team.subject(TOP), team.snapshot(2));
+        let after = Snapshot { entries: vec![entry(&team.subject(BASE))], ..team.snapshot(3) };
+        team.add(TOP, &format!("{FROM_BASE}\nLABEL version=3"), "top 3");
+        let update = team.subject(TOP);
+        team.write(&inputs::path(&update.definition), update.text.as_bytes());
+        let objections = match objection {
+            "repeated dispute" => named_dissent(&top, &team.dispute(&top)),
+            "to another package" => vec![Objection::withdrawal(&after.entries[0], "a leak")],
+            _ if objection.ends_with("update") => named_dissent(&update, &team.dispute(&update)),
+            _ => vec![Objection::withdrawal(&entry(&top), "a leak")],
+        };
+        if objection.contains("without the text") {
+            team.remove(&inputs::path(&top.definition));
+        }
+        let earlier = if objection.starts_with("repeated") { objections.clone() } else { Vec::new() };
+        team.sign_snapshot(&TWO, Snapshot { objections: earlier, ..before });
+        team.sign_snapshot(&TWO, Snapshot { objections, ..after });
+        assert_eq!(team.gate().verdict_on(&top.name, image("top 1")).status(), status, "{objection}");
+    }
+}
+
+#[test]
+fn an_old_removal_may_have_withdrawn_an_input_that_is_not_known() {
+    for (is_explained, status) in [(true, Replaced), (false, Refused)] {
+        let first_top = Team::released().subject(TOP);
+        let (team, removal) = without_base();
+        let objections = if is_explained { vec![removal] } else { Vec::new() };
+        team.sign_snapshot(&TWO, Snapshot { objections, ..team.snapshot(3) });
+        team.remove(&inputs::path(&first_top.definition));
+        assert_eq!(team.gate().verdict_on(&name(TOP), image("top 1")).status(), status);
+    }
+}
+
+#[test]
+fn restoring_a_removed_package_is_no_rollback() {
+    let (mut team, removal) = without_base();
+    team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    team.add(BASE, SCRATCH, "base 1");
+    assert_eq!(team.gate().verdict(&name(BASE)).status(), Unvouched);
 }

@@ -20,7 +20,7 @@ use cairn_trust::statement::{
 use cairn_trust::subject::{self, Subject};
 use cairn_trust::trust_state::StateFile;
 use cairn_trust::verdict::{Status, Verdict};
-use cairn_trust::{collect, inputs, judge};
+use cairn_trust::{collect, decided, inputs, judge};
 use ssh_key::private::Ed25519Keypair;
 use ssh_key::{HashAlg, LineEnding, PrivateKey};
 use std::cell::RefCell;
@@ -213,11 +213,31 @@ impl Team {
         );
     }
 
+    /// Changes the policy and signs the next root, which records what was decided under the one before.
+    pub fn change_policy(&self, version: i64, old: &str, new: &str) {
+        self.record_past(version - 1);
+        let policy = fs::read_to_string(self.path("trust/policy.toml")).expect("the policy");
+        self.write("trust/policy.toml", policy.replace(old, new));
+        self.sign_root(version, &TWO);
+    }
+
+    /// Writes `trust/past.txt` as the root with this version counts it.
+    pub fn record_past(&self, version: i64) {
+        let evidence = self.evidence();
+        let (root, _) = directory::read_root(&evidence, version).expect("a root");
+        let past = decided::under(&evidence, &root, TrustFiles::read(&evidence).expect("trust/"), self.now);
+        self.write("trust/past.txt", Vec::from_iter(past.expect("the past").0).join("\n"));
+    }
+
     pub fn sign_root(&self, version: i64, signers: &[&str]) {
+        self.sign_root_with_threshold(version, signers, 2);
+    }
+
+    pub fn sign_root_with_threshold(&self, version: i64, signers: &[&str], threshold: i64) {
         let root = Statement::Root(Root {
             version,
             expires: self.now + 365 * DAY,
-            threshold: 2,
+            threshold,
             people: ROOTS.map(|root| (root.to_owned(), vec![fingerprint(root)])).into(),
             files: TrustFiles::read(&self.evidence()).expect("trust/").digests(),
         });
