@@ -4,20 +4,20 @@ import shutil
 
 from world import LIB, PLATFORMS, ROOT, SITE_FILES, TOOL, WEB, World, marks_in
 
-REJECTED = "withdrawn", "disputed"
+PULLED, REJECTED = ("trusted", "replaced"), ("withdrawn", "disputed")
 
 
 class Continuity:
-    """An image that the site offered as trusted stays so, or has a trusted successor, until somebody objects to it."""
+    """An image that was trusted can still be pulled, or has a trusted successor, until somebody objects to it."""
 
     def __init__(self, world: World, fingerprint: str) -> None:
         self.world, self.fingerprint = world, fingerprint
-        # By platform: the last verdict on each `NAME@DIGEST` that was ever trusted, and the names that were last time.
+        # By platform: the last verdict on each `NAME@DIGEST` that was ever trusted.
         self.verdicts: dict[str, dict[str, str]] = {platform: {} for platform in PLATFORMS}
-        self.served: dict[str, dict[str, str]] = {platform: {} for platform in PLATFORMS}
         self.state: tuple[int, bytes] = 0, b""
-        self.is_revoking = False
-        self.may_lack_tool = False
+        self.ended_keys = 0
+        # What the team has done on purpose.
+        self.has_revoked = self.needs_more_votes = self.has_removed_tool = False
 
     def ask(self, platform: str) -> tuple[dict[str, str], dict[str, dict]]:
         """As a newcomer. Returns the trusted current images, and the answers about the earlier ones."""
@@ -34,25 +34,28 @@ class Continuity:
         if state == self.state:
             return
         is_later, self.state = state[0] > self.state[0], state
-        seen = {platform: self.ask(platform) for platform in PLATFORMS}
-        has_news = False
-        for platform, (_, answers) in seen.items():
-            for image, before in self.verdicts[platform].items():
-                verdict = self.verdicts[platform][image] = answers.get(image, {}).get("verdict", "refused")
+        ended_keys = sum(file.read_text().count("revoked") for file in SITE_FILES.glob("trust/keys/*/person.toml"))
+        # A revocation objects to all that the key has signed. That excuses only the step that publishes it.
+        is_excused |= self.has_revoked and ended_keys > self.ended_keys
+        self.ended_keys = ended_keys
+        for platform, verdicts in self.verdicts.items():
+            current, answers = self.ask(platform)
+            for image, before in verdicts.items():
+                name, answer = image.partition("@")[0], answers.get(image, {})
+                verdict = verdicts[image] = answer.get("verdict", "refused")
                 if verdict in REJECTED:
                     assert self.is_objected_to(image), f"{image} is {verdict}, and nobody has objected to it"
-                    has_news |= before not in REJECTED
-        # Bad news and revocations are published even while other images lack signatures.
-        is_excused = is_excused or has_news or self.is_revoking
-        for platform, (current, answers) in seen.items():
-            for name, image in self.served[platform].items():
-                answer = answers.get(f"{name}@{image}", {})
-                has_expired = is_later and "expired" in str(answer)
-                # Nobody votes for a removed package, so it does not meet a stricter policy.
-                was_removed = name == TOOL and self.may_lack_tool and answer.get("verdict") in ("replaced", "unvouched")
-                assert name in current or is_excused or has_expired or was_removed, f"users lost {name} on {platform}"
-            self.served[platform] = current
-            self.verdicts[platform] |= {f"{name}@{image}": "trusted" for name, image in current.items()}
+                elif before in PULLED and name not in current and not is_excused:
+                    has_expired = is_later and "expired" in str(answer)
+                    assert has_expired or self.may_end_as(verdict, name, before), f"users lost {image} on {platform}"
+            verdicts |= {f"{name}@{image}": "trusted" for name, image in current.items()}
+
+    def may_end_as(self, verdict: str, name: str, before: str) -> bool:
+        """For an image without a trusted successor. Only one that the team has moved on from stops being current."""
+        if before == "trusted" and not (name == TOOL and self.has_removed_tool):
+            return False
+        # Nobody votes for such an image again, so it cannot make up for a vote that a new root takes or demands.
+        return verdict == "replaced" or verdict == "unvouched" and (self.needs_more_votes or self.has_revoked)
 
     def is_objected_to(self, image: str) -> bool:
         return not self.world.objected.isdisjoint(marks_in(image.partition("@")[2]))

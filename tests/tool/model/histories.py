@@ -167,7 +167,7 @@ class History:
         self.team.finish()
 
     def revoke_key(self, who: str) -> None:
-        self.continuity.is_revoking = True
+        self.continuity.has_revoked = True
         if self.party != "eve":
             self.lose_key(who, "revoke")
         elif "revoked" not in (clone(who) / "trust/keys/eve/person.toml").read_text():
@@ -175,7 +175,6 @@ class History:
             self.world.run(who, "cairn key revoke eve")
             self.world.commit(who)
         self.team.finish()
-        self.continuity.is_revoking = False
 
     def raise_threshold(self, who: str) -> None:
         """eve must sign too from now on, and is the last to hear of it."""
@@ -184,6 +183,7 @@ class History:
         self.team.turn(who)
         policy, setting = clone(who) / "trust/policy.toml", self.dice.choice(["reproducers", "threshold"])
         policy.write_text(policy.read_text().replace(f"{setting} = 2", f"{setting} = 3"))
+        self.continuity.needs_more_votes |= setting == "reproducers"
         self.world.run(who, "cairn policy propose")
         self.world.commit(who)
         self.team.finish()
@@ -213,7 +213,7 @@ class History:
     def remove_tool(self, who: str) -> None:
         """Only the first release was built with it."""
         self.team.turn(who)
-        self.continuity.may_lack_tool = True
+        self.continuity.has_removed_tool = True
         shutil.rmtree(clone(who) / "packages" / TOOL, ignore_errors=True)
         for file in clone(who).glob("digests/**/core.txt"):
             file.write_text(re.sub(r".* tool .*\n", "", file.read_text()))
