@@ -119,7 +119,7 @@ pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
 /// The gate to publish with when the tree would lock users out, and yet has bad news or a renewal that cannot wait.
 /// It adds the tree's signatures to the destination's own root and images.
 ///
-/// There is none for a revocation or an expiring root, because only the new root helps then.
+/// Returns `None` for a revocation or an expiring root, because those need the new root.
 pub fn only_urgent_news(published: &Evidence, gate: &Gate) -> Option<Gate> {
     let judge = gate.judge().ok()?;
     if unserved(gate).is_empty() || reason_to_wait(published, gate).is_some() {

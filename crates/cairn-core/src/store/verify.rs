@@ -69,7 +69,7 @@ impl Store {
 
     fn compare_tree(&self, id: &Digest) -> std::result::Result<(), String> {
         let unreadable = |error| format!("cannot be read: {error}");
-        // A build must not remove it halfway. On a full or read-only disk there is no claim, and no build either.
+        // A build must not remove it during the check. Claiming fails on a full or read-only disk, where no build runs.
         let claim = self.claim();
         let _ = claim.add(id);
         if self.tree_path(id).symlink_metadata().is_err() {

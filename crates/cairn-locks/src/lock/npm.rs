@@ -30,7 +30,7 @@ pub struct Module {
     /// A package above it, or the project itself, lists it among its `bundleDependencies`.
     #[serde(rename = "inBundle", alias = "bundled")]
     pub bundled: bool,
-    /// Its archive has a lock file of its own, which npm follows for all packages below it.
+    /// Its archive has its own lock file, which npm follows for all packages below it.
     #[serde(rename = "hasShrinkwrap")]
     pub has_shrinkwrap: bool,
     dev: bool,

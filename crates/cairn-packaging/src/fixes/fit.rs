@@ -150,7 +150,7 @@ impl Hunk<'_> {
 mod tests {
     use super::*;
 
-    const FIX: &str = "Subject: a fix\n--- a/x.c\n+++ b/x.c\n@@ -1,5 +1,6 @@ f()\n one\n two\n-flaw\n+check\n+mended\n\n three\n\
+    const FIX: &str = "Subject: a fix\n--- a/x.c\n+++ b/x.c\n@@ -1,5 +1,6 @@ f()\n one\n two\n-flaw\n+check\n+fixed\n\n three\n\
                        --- /dev/null\n+++ b/test.c\n@@ -0,0 +1 @@\n+test\n-- \n2.47\n";
 
     fn fit(patches: &[&str], file: &str) -> Option<Fit> {
@@ -164,8 +164,8 @@ mod tests {
             ("one\r\ntwo\r\nflaw\r\n\r\nthree\r\n", Some(Fit::Applies)),
             ("other\ntwo\nflaw\n\nother\n", Some(Fit::AppliesWithFuzz)),
             ("one\ntwo\nrenamed flaw\n\nthree\n", Some(Fit::NeedsPorting)),
-            ("one\ntwo\ncheck\nmended\n\nthree\n", None),
-            ("one\ntwo\n  check\nlog\n  mended\n\nthree\n", None),
+            ("one\ntwo\ncheck\nfixed\n\nthree\n", None),
+            ("one\ntwo\n  check\nlog\n  fixed\n\nthree\n", None),
             ("all\nrewritten\n", None),
         ] {
             assert_eq!(fit(&[FIX], file), expected, "{file}");
@@ -183,7 +183,7 @@ mod tests {
     fn half_of_a_fix_does_not_count_as_the_whole() {
         let rest = "+++ b/x.c\n@@ -1 +1 @@\n-second flaw\n+gone\n";
         assert_eq!(
-            fit(&[FIX, rest], "one\ntwo\ncheck\nmended\n\nthree\nsecond flaw\n"),
+            fit(&[FIX, rest], "one\ntwo\ncheck\nfixed\n\nthree\nsecond flaw\n"),
             Some(Fit::NeedsPorting)
         );
     }
