@@ -16,6 +16,9 @@ use cairn_packed::archive::{self, Error, Limits};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
+/// What the name of Debian's part of a source package contains.
+pub(crate) const PACKAGING: &str = ".debian.tar.";
+
 /// Patches are short; what is longer has its number in the name.
 const MOST: u64 = 1 << 20;
 

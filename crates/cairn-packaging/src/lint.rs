@@ -119,3 +119,7 @@ fn drawn(rule: &'static str, error: &containerfile::Error) -> Finding {
         shown: error.to_string(),
     }
 }
+
+fn uses_finish(package: &Package) -> bool {
+    package.dependencies().iter().any(|name| name.as_str() == "core/finish")
+}

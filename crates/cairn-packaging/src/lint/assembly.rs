@@ -17,9 +17,7 @@ use crate::update::upstream::borrows_version;
 /// Missing loaders and libraries, files that one image overwrites in another, and files that are copied twice.
 pub fn lint(engine: &Engine, package: &Package, image: &Digest) -> Result<Vec<Finding>> {
     // A compiled package gets its libraries from whoever uses it, and so does a part that is split off from one.
-    let is_part = package.name.group() != "pallet"
-        && borrows_version(package)
-        && package.dependencies().iter().any(|name| name.as_str() == "core/finish");
+    let is_part = package.name.group() != "pallet" && borrows_version(package) && super::uses_finish(package);
     if package.application.is_none()
         && (!package.needs.sources.is_empty()
             || is_part

@@ -5,7 +5,7 @@
 
 use super::Finding;
 use crate::deletions::{Deletions, Exclusion, deletions};
-use crate::fixes::Fixes;
+use crate::fixes::{Fixes, PACKAGING};
 use crate::new::locked;
 use crate::opaque::{Unexplained, review};
 use crate::opaque_list::{self, Line};
@@ -21,9 +21,6 @@ use cairn_fetch::index;
 use cairn_packed::archive::Limits;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-
-/// What the name of Debian's part of a source package contains.
-const PACKAGING: &str = ".debian.tar.";
 
 /// What is to be said about the sources of one package.
 #[derive(Default)]

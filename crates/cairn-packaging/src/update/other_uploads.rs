@@ -6,8 +6,8 @@
 use super::upstream::{Origin, Upstream};
 use super::{Proposal, cves, debian, patches};
 use crate::Packager;
-use crate::fixes::Fixes;
 use crate::fixes::fit::{self, Files, Fit};
+use crate::fixes::{Fixes, PACKAGING};
 use cairn_core::failure::{Result, doing};
 use cairn_core::text::cve_numbers;
 use cairn_core::tree::{Name, Package};
@@ -102,7 +102,7 @@ impl Search<'_> {
         }
         for (checksum, source) in &package.needs.sources {
             if source.url.file_name().starts_with(&format!("{}_", upstream.name))
-                && source.url.file_name().contains(".debian.tar.")
+                && source.url.file_name().contains(PACKAGING)
                 && let Ok(file) = self.packager.download(&source.url.to_string(), &[], checksum)
                 && let Ok(Some(fixes)) = Fixes::read(file)
             {

@@ -4,7 +4,7 @@
 
 use super::upstream::{Origin, Upstream};
 use crate::Packager;
-use crate::fixes::Fixes;
+use crate::fixes::{Fixes, PACKAGING};
 use crate::version::has_fixes;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
@@ -61,7 +61,7 @@ fn read(packager: &Packager<'_>, upload: &IndexEntry, definition: &str) -> Optio
 
 /// The file with Debian's changelog and patches.
 pub(super) fn packaging(upload: &IndexEntry) -> Option<&File> {
-    upload.files.iter().find(|file| file.name.contains(".debian.tar."))
+    upload.files.iter().find(|file| file.name.contains(PACKAGING))
 }
 
 pub(super) fn download(packager: &Packager<'_>, upload: &IndexEntry) -> Option<Fixes> {

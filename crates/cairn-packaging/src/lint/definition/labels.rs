@@ -5,7 +5,6 @@ use cairn_core::containerfile::{Arg, Kind, Pair, Span};
 
 pub(super) const LICENCES: &str = "org.opencontainers.image.licenses";
 pub(super) const VERSION: &str = "org.opencontainers.image.version";
-const FINISH: &str = "core/finish";
 
 impl Linter<'_> {
     pub(super) fn labels(&mut self) {
@@ -37,7 +36,7 @@ impl Linter<'_> {
 
     /// `finish` reads the Containerfile itself to write the SBOM, and knows less of the syntax than an engine does.
     pub(super) fn quotes(&mut self) {
-        if !self.package.dependencies().iter().any(|name| name.as_str() == FINISH) {
+        if !crate::lint::uses_finish(self.package) {
             return;
         }
         let lines = self.recipe.stages.iter().flat_map(|stage| &stage.instructions);
