@@ -49,7 +49,7 @@ impl Linter<'_> {
                     "finish would misread the label {}, and write it wrongly into the SBOM",
                     key.text
                 );
-                let hint = "use double quotes around the whole value, no backslash, and only plain ${NAME}";
+                let hint = "use double quotes around the whole value, no escapes, and only plain ${NAME}";
                 self.warn(value.span(), "sbom", message, hint.to_owned());
             }
         }
@@ -125,7 +125,12 @@ fn finish_can_read(value: &str) -> bool {
         text.split("${").skip(1).any(|rest| rest.split('}').next().is_some_and(|name| name.contains(':')))
     };
     let text = quoted.unwrap_or(value);
-    !(text.contains(['"', '\\']) || has_default(text) || quoted.is_none() && text.contains('\''))
+    // `finish` keeps every backslash. Between double quotes, an engine keeps those that escape nothing.
+    let is_read_differently = match quoted {
+        Some(_) => text.contains("\\\\") || text.contains("\\$"),
+        None => text.contains(['\\', '\'']),
+    };
+    !(text.contains('"') || has_default(text) || is_read_differently)
 }
 
 /// Names, operators and brackets of an SPDX expression, roughly.
@@ -149,6 +154,14 @@ mod tests {
             assert!(finish_can_read(value), "{value}");
         }
         for value in ["'MIT OR Zlib'", r"MIT\ OR\ Zlib", r#"MIT" OR "Zlib"#, "${VERSION:-1}"] {
+            assert!(!finish_can_read(value), "{value}");
+        }
+    }
+
+    #[test]
+    fn a_cpe_may_quote_its_slash_with_a_backslash() {
+        assert!(finish_can_read(r#""erlang:erlang\/otp""#));
+        for value in [r"erlang:erlang\/otp", r#""erlang:erlang\\/otp""#, r#""a\$b""#] {
             assert!(!finish_can_read(value), "{value}");
         }
     }
