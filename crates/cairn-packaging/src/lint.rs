@@ -1,14 +1,15 @@
 //! What a package does not do as the others do.
 //!
-//! Seven parts: the definition and its test ([`definition`]), archives that it shares with other
+//! Eight parts: the definition and its test ([`definition`]), archives that it shares with other
 //! definitions ([`shared_archives`]), what nobody can read
 //! in its sources ([`sources`]), what does not belong into its image ([`image`]),
-//! whether images that were copied together fit ([`assembly`]), sources without [`records`], and,
-//! only if asked, dependencies that it builds without ([`unneeded`]).
+//! whether images that were copied together fit ([`assembly`]), sources without [`records`], packages
+//! without [`names`], and, only if asked, dependencies that it builds without ([`unneeded`]).
 
 pub mod assembly;
 pub mod definition;
 pub mod image;
+pub mod names;
 pub mod records;
 pub mod shared_archives;
 pub mod sources;
@@ -36,8 +37,17 @@ pub struct Finding {
 const COPIED_TWICE: &str = "copied-twice";
 
 /// Rules that are newer than a released version. A tree that passed then must still pass, so these only warn.
-const WARNINGS: [&str; 8] =
-    [COPIED_TWICE, "generated", "library", "loader", "origin", "overwrite", "second-place", "shared-archive"];
+const WARNINGS: [&str; 9] = [
+    COPIED_TWICE,
+    "generated",
+    "library",
+    "loader",
+    "origin",
+    "overwrite",
+    "package-names",
+    "second-place",
+    "shared-archive",
+];
 
 impl Finding {
     /// The other rules for applications are as old as applications, so they are errors there.

@@ -7,6 +7,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::text::visible;
 use cairn_core::tree::{Name, Package};
+use cairn_packaging::lint::names::NameTable;
 use cairn_packaging::lint::records::Recorded;
 use cairn_packaging::lint::shared_archives::SharedArchives;
 use cairn_packaging::lint::{Finding, assembly, definition, image, second_places, sources, unneeded};
@@ -30,6 +31,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
     let branches = Branches::load(workspace.root()?)?;
     let mirrors = workspace.mirrors()?;
     let recorded = Recorded::read(workspace.root()?)?;
+    let name_table = NameTable::read(workspace.root()?)?;
     let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
     sources::scan_all(&packages, &engine.store, |total| {
         let meter = Meter::new(output, "Scanned", total);
@@ -54,6 +56,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
             .chain(archives.lint(package, &branches))
             .chain(second_places(package, &mirrors))
             .chain(recorded.lint(package)?)
+            .chain(name_table.lint(name))
             .chain(sources.findings);
         for finding in found.chain(image.unwrap_or_default()) {
             if finding.is_warning {
