@@ -11,21 +11,23 @@ const BUILT_INTO_PHP: &str = "bcmath calendar ctype curl dom exif fileinfo ftp g
     pcntl pdo pdo_mysql pdo_pgsql pdo_sqlite pgsql simplexml soap sockets sodium xml zip";
 
 /// Whether an image should become a `-dev` pallet. The one that is shipped only does if something is compiled in it.
-pub fn needs_dev_pallet(
-    document: &Document,
-    project: &Project,
-    image: &Use<'_>,
-    original: &Original,
-) -> bool {
+pub fn needs_dev_pallet(document: &Document, project: &Project, image: &Use<'_>, old: &Original) -> bool {
     let Some(stage) = image.base_of else { return false };
-    let compiles = |line: &Line| installs_compiler(line) || uses_compiler(line, original, project);
-    if original.family != Family::Stagex && document.is_shipped(stage) {
+    let compiles = |line: &Line| installs_compiler(line) || uses_compiler(line, old, project);
+    if old.family != Family::Stagex && document.is_shipped(stage) {
         document.lines_up_to(document.target).any(compiles)
-    } else if original.software == "base" {
+    } else if old.software == "base" {
         document.lines_from(stage).any(compiles)
     } else {
         document.lines_from(stage).any(Line::is_run)
     }
+}
+
+/// Whether an image's stage runs on the builder's platform, and may need a C compiler for arm64.
+pub fn needs_cross_gcc(document: &Document, image: &Use<'_>, original: &Original) -> bool {
+    let asks = |line: &Line| line.text.contains("aarch64") || line.text.contains("CGO_ENABLED=1");
+    let stage = document.cross_base(image.range().start).and(image.base_of);
+    is_in("gcc go rust", &original.software) && stage.is_some_and(|at| document.lines_from(at).any(asks))
 }
 
 pub fn installs_compiler(line: &Line) -> bool {

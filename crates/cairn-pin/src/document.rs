@@ -48,6 +48,8 @@ pub(super) struct Use<'a> {
     pub digest: Option<Digest>,
     /// The stage whose FROM this is.
     pub base_of: Option<usize>,
+    /// Its files are copied to the top of a stage.
+    pub is_added: bool,
 }
 
 impl Use<'_> {
@@ -118,8 +120,17 @@ impl Document {
 
     /// Whether the target needs the stage at this offset.
     pub(super) fn is_built(&self, offset: usize) -> bool {
-        let stage = self.recipe.stages.iter().rposition(|stage| range(stage.span).start <= offset);
-        stage.is_none_or(|stage| self.stages[stage].is_built)
+        self.stage_at(offset).is_none_or(|stage| self.stages[stage].is_built)
+    }
+
+    fn stage_at(&self, offset: usize) -> Option<usize> {
+        self.recipe.stages.iter().rposition(|stage| range(stage.span).start <= offset)
+    }
+
+    /// Where the base image is named, if the stage at this offset runs on the builder's platform.
+    pub(super) fn cross_base(&self, offset: usize) -> Option<usize> {
+        let first = &self.recipe.stages[self.ancestry(self.stage_at(offset)?).last()?];
+        first.platform.as_ref()?.text.contains("BUILDPLATFORM").then(|| range(first.base.span()).start)
     }
 
     /// The lines of a stage and of those that it is based on.
@@ -158,12 +169,13 @@ impl Document {
             let text = self.expanded(word);
             let (name, digest) = text.split_once('@').unwrap_or((&text, ""));
             if text != "scratch" && self.stage(index, word).is_none() {
-                let is_base = *word == self.recipe.stages[index].base;
+                let line = self.stages[index].lines.iter().find(|line| line.kind.froms().contains(&word));
                 uses.push(Use {
                     word,
                     name: name.to_owned(),
                     digest: digest.parse().ok(),
-                    base_of: if is_base { Some(index) } else { None },
+                    base_of: (*word == self.recipe.stages[index].base).then_some(index),
+                    is_added: line.and_then(Line::destination) == Some("/"),
                 });
             }
         }

@@ -30,14 +30,17 @@ mod versions;
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::split_tag;
 use cairn_trust::pins;
 
 use crate::catalogue::Catalogue;
 use cairn_app::images;
+use cairn_client::indexes::Documents;
 use cairn_client::publishers::Publishers;
 use cairn_client::settings::Settings;
+use compilers::{needs_cross_gcc, needs_dev_pallet};
 pub use document::Document;
 use document::Use;
 use original::Original;
@@ -60,25 +63,25 @@ impl<'a> Pinner<'a> {
     pub fn plan(&self, document: &'a Document, settings: &Settings) -> Outcome<'a> {
         let (mut outcome, project) = (Outcome::new(document), Project::of(document));
         let (mut pinned, mut foreign) = (BTreeMap::new(), Vec::new());
-        for image in
-            document.uses().into_iter().filter(|image| !cairn_locks::is_lock(&settings.locks, &image.name))
-        {
+        let is_image = |image: &Use<'_>| !cairn_locks::is_lock(&settings.locks, &image.name);
+        for image in document.uses().into_iter().filter(is_image) {
+            let start = image.range().start;
+            let base = document.cross_base(start).filter(|_| image.is_added).and_then(|at| pinned.get(&at));
             let result = match self.publisher_of(&image) {
-                Some((catalogue, path)) => self.refresh(&image, catalogue, &path, &mut outcome).map(Some),
-                None if !self.check => self.translate(document, &project, &image, &mut outcome),
+                Some((source, path)) => self.refresh(&image, base, source, &path, &mut outcome).map(Some),
+                None if !self.check => self.translate(document, &project, &image, base, &mut outcome),
                 None if image.digest.is_some() => continue,
                 None => Err(Failure::failed(format!("{} is not pinned", image.name)).suggest("pin")),
             };
             match result {
                 Ok(Some(new)) => {
-                    let start = image.range().start;
-                    new.remarks(document, &project, &image)
-                        .into_iter()
-                        .for_each(|one| outcome.remark(start, one));
+                    for remark in new.remarks(document, &project, &image) {
+                        outcome.remark(start, remark);
+                    }
                     pinned.insert(start, new);
                 }
                 Ok(None) => foreign.push(image),
-                Err(why) => outcome.problems.push((image.range().start, why)),
+                Err(why) => outcome.problems.push((start, why)),
             }
         }
         if !self.check {
@@ -109,6 +112,7 @@ impl<'a> Pinner<'a> {
     fn refresh(
         &self,
         image: &Use<'_>,
+        cross_base: Option<&Pinned>,
         catalogue: &'a Catalogue,
         path: &str,
         outcome: &mut Outcome<'a>,
@@ -124,18 +128,13 @@ impl<'a> Pinner<'a> {
         // Settings that record a publisher without signers have accepted that already.
         let is_known_unsigned = self.check && catalogue.root.is_none();
         let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?.clone();
+        let name = catalogue.image_name(&package);
+        let digest = self.beside(cross_base, &name, digest);
         if image.digest != Some(digest) {
             outcome.set(image, &retagged(&image.name, &version), digest);
         }
         outcome.used.push((catalogue, package.clone()));
-        Ok(Pinned {
-            name: catalogue.image_name(&package),
-            package,
-            digest,
-            version,
-            original: None,
-            contained: OnceCell::new(),
-        })
+        Ok(Pinned { package, name, digest, version, original: None, contained: OnceCell::new() })
     }
 
     /// Replaces an image from elsewhere with the first publisher's equivalent, if it has one.
@@ -144,24 +143,39 @@ impl<'a> Pinner<'a> {
         document: &Document,
         project: &Project,
         image: &Use<'_>,
+        cross_base: Option<&Pinned>,
         outcome: &mut Outcome<'a>,
     ) -> Result<Option<Pinned>> {
         let Some(catalogue) = self.catalogues.first() else { return Ok(None) };
         let original = Original::of(&image.name);
+        let cross = original.as_ref().filter(|old| needs_cross_gcc(document, image, old)).and_then(|old| {
+            let pallet = pallets::CROSS.parse().ok().filter(|pallet| catalogue.has(pallet))?;
+            let table = catalogue.package_names(self.from);
+            package_names::contains(table, &pallet, old.versioned(&pallet).as_str()).then_some(pallet)
+        });
         let package = match &original {
             Some(_) if self.reason_to_stay(document, image).is_some() => None,
-            Some(old) => {
-                old.replacement(catalogue, compilers::needs_dev_pallet(document, project, image, old))
-            }
+            Some(_) if cross.is_some() => cross,
+            Some(old) => old.replacement(catalogue, needs_dev_pallet(document, project, image, old)),
             None => original::own_name(&image.name).filter(|name| catalogue.has(name)),
         };
         let Some(package) = package else { return Ok(None) };
         let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
         let name = catalogue.image_name(&package);
+        let digest = self.beside(cross_base, &name, digest);
         let written = if image.tag().is_some() { format!("{name}:{version}") } else { name.clone() };
         outcome.set(image, &written, digest);
         outcome.used.push((catalogue, package.clone()));
+        let versioned = original.as_ref().and_then(|old| catalogue.images.get(&old.versioned(&package)));
+        let version = versioned.map_or(version, |(_, version)| version.clone());
         Ok(Some(Pinned { package, name, digest, version, original, contained: OnceCell::new() }))
+    }
+
+    /// The digest for a package that joins a cross stage. From an index, Docker would copy the target's programs.
+    fn beside(&self, cross_base: Option<&Pinned>, name: &str, digest: Digest) -> Digest {
+        let images = |name: &str, digest| Documents::of(self.from, name).images_in(digest);
+        let single = cross_base.filter(|base| images(&base.name, base.digest).is_none());
+        single.and_then(|_| images(name, digest)?.remove(&self.from.platform)).unwrap_or(digest)
     }
 
     /// Why a plain base image with glibc must stay, although it has a replacement.
@@ -191,10 +205,8 @@ impl<'a> Pinner<'a> {
             .filter(|name| self.replacement(name).is_none())
             .collect();
         // With a digest it builds as it is, so it only moves if all its packages can.
-        if image.digest.is_some() && !missing.is_empty() {
-            return Some(format!("the publisher has no {}", missing.join(", ")));
-        }
-        None
+        let stays = image.digest.is_some() && !missing.is_empty();
+        stays.then(|| format!("the publisher has no {}", missing.join(", ")))
     }
 
     /// The table of the publisher that an image comes from.
@@ -231,10 +243,8 @@ impl<'a> Pinner<'a> {
             let digest = images::resolve_tag(&image.name).map_err(|why| failure.cause(why).hint(hint))?;
             outcome.set(image, &image.name, digest);
         }
-        outcome.remark(
-            image.range().start,
-            Remark::Warning(format!("{what}; it stays, and nobody vouches for it")),
-        );
+        let warning = format!("{what}; it stays, and nobody vouches for it");
+        outcome.remark(image.range().start, Remark::Warning(warning));
         Ok(())
     }
 }

@@ -5,7 +5,7 @@ use cairn_core::tree::Name;
 use cairn_trust::pins;
 use cairn_workspace::names::OFFICIAL;
 
-use super::{is_in, versions};
+use super::{is_in, pallets, versions};
 use crate::catalogue::Catalogue;
 
 const DISTROLESS: [(&str, &str); 3] = [("cc", "base"), ("java", "jre"), ("nodejs", "node")];
@@ -123,6 +123,12 @@ impl Original {
             "php" if self.tag.contains("fpm") => "/var/www/html",
             _ => "/",
         }
+    }
+
+    /// The package whose version takes the place of this image's. The cross pallet has several languages.
+    pub fn versioned(&self, replacement: &Name) -> Name {
+        let language = format!("core/{}", self.software).parse().ok();
+        language.filter(|_| replacement.as_str() == pallets::CROSS).unwrap_or_else(|| replacement.clone())
     }
 
     /// The best package that the publisher has. `for_building` asks for one with compilers.

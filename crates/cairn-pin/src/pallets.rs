@@ -4,6 +4,8 @@ use cairn_core::tree::Name;
 
 use super::{is_in, package_names};
 
+pub const CROSS: &str = "pallet/cross-aarch64";
+
 /// Pallets that run as user 1000 in /home/user.
 const UNPRIVILEGED: &str =
     "arm-none-eabi base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
@@ -17,7 +19,7 @@ pub fn software(pallet: &Name) -> &str {
 }
 
 pub fn is_for_building(pallet: &Name) -> bool {
-    pallet.base().ends_with("-dev") || pallet.as_str() == "pallet/r"
+    pallet.base().ends_with("-dev") || matches!(pallet.as_str(), "pallet/r" | CROSS)
 }
 
 pub fn is_unprivileged(pallet: &Name) -> bool {

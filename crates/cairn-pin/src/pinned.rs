@@ -21,6 +21,7 @@ pub struct Pinned {
     /// With the publisher's address.
     pub name: String,
     pub digest: Digest,
+    /// After a move, that of [`Original::versioned`].
     pub version: String,
     /// The image from elsewhere that it replaces in this run.
     pub original: Option<Original>,
@@ -66,16 +67,12 @@ impl Pinned {
         let Some(original) = &self.original else { return self.remarks_on_update(document, project, image) };
         let is_versioned = original.family != Family::Stagex && !is_in("base static", &original.software);
         let mut remarks = Vec::from_iter(match &original.version {
-            Some(wanted) => versions::of_change(package, wanted, &self.version),
-            None if is_versioned => Some(versions::of_unknown(package, &self.version)),
+            Some(wanted) => versions::of_change(&original.versioned(package), wanted, &self.version),
+            None if is_versioned => Some(versions::of_unknown(&original.versioned(package), &self.version)),
             None => None,
         });
-        remarks.extend(
-            project
-                .conflicts(&document.text, &original.software, &self.version)
-                .into_iter()
-                .map(Remark::Obstacle),
-        );
+        let conflicts = project.conflicts(&document.text, &original.software, &self.version);
+        remarks.extend(conflicts.into_iter().map(Remark::Obstacle));
         let is_same_series = original
             .version
             .as_ref()

@@ -14,6 +14,7 @@ from application import ApplicationTest, free_port, wait_for
 from world import BASE, CHECKOUT, HOST, TOP, WORK, World, signed
 
 ARM, CROSS = "--platform=linux/arm64", "core/cross"
+PALLET, ON_BUILDER = "pallet/cross-aarch64", "FROM --platform=$BUILDPLATFORM"
 
 
 class Platforms(ApplicationTest):
@@ -236,6 +237,42 @@ class Platforms(ApplicationTest):
         self.cairn("build", ".")
         self.require(buildkit.start(), "root and Debian's BuildKit")
         self.assertEqual(buildkit.digest(self.dir, ARM), digest)
+
+    def publish_compilers(self) -> None:
+        """The table says that the cross pallet has Go and Rust, and leaves out gcc."""
+        names = ["core/go", "core/rust", "pallet/gcc-dev", "pallet/go-dev", "pallet/rust-dev", PALLET]
+        for name in names:
+            self.world.define(name, "16.2" if name == PALLET else "1.90")
+        (self.world.tree / "package-names.tsv").write_text(f"{PALLET}\tcore/go core/rust\n")
+        self.world.cairn("ada", "build", "--update", *names)
+        self.world.vouch(*names)
+        self.release()
+        self.world.publish()
+
+    def test_a_stage_that_cross_compiles_moves_to_the_pallet_with_both_compilers(self) -> None:
+        self.publish_compilers()
+        rust = "RUN echo aarch64-unknown-linux-musl >/t\nRUN rustup target add $(cat /t) && cargo build"
+        for stage, pallet in [
+            (f"{ON_BUILDER} golang:1.89\nRUN CGO_ENABLED=1 go build", PALLET),
+            (f"{ON_BUILDER} rust:1.89 AS a\nFROM a\n{rust}", PALLET),
+            (f"{ON_BUILDER} golang:1.89\nRUN CGO_ENABLED=0 go build", "pallet/go-dev"),
+            ("FROM golang:1.89\nRUN CGO_ENABLED=1 go build", "pallet/go-dev"),
+            (f"{ON_BUILDER} gcc:1.89\nRUN aarch64-linux-gnu-gcc a.c", "pallet/gcc-dev"),
+        ]:
+            with self.subTest(stage):
+                self.write("Dockerfile", f"{stage}\n")
+                self.assertIn("has version 1.90, not 1.89", self.cairn("pin", *self.site()))
+                self.assertIn(f"/{pallet}:", self.read("Dockerfile"))
+                self.assertNotIn("rustup", self.read("Dockerfile"))
+
+    def test_a_package_in_a_cross_stage_runs_on_the_builder_and_stays_so(self) -> None:
+        self.publish_compilers()
+        lines = f"RUN apk add top\nCOPY --from={TOP} . /sysroot\nRUN CGO_ENABLED=1 go build\n"
+        self.write("Dockerfile", f"{ON_BUILDER} golang\n{lines}{ON_BUILDER} {TOP}\nCOPY --from={TOP} . /\n")
+        self.cairn("pin", *self.site())
+        _, *others = re.findall("sha256:[0-9a-f]{64}", self.read("Dockerfile"))
+        self.assertEqual(others, [self.amd, *[self.index()] * 3])
+        self.cairn("pin", "--check", *self.site())
 
     def test_a_base_image_for_another_platform_is_refused(self) -> None:
         self.write("Dockerfile", f"FROM {HOST}/{TOP}@{self.amd}\n")

@@ -52,7 +52,8 @@ impl Stage<'_, '_> {
                 }
                 Some(Operation::Housekeeping) => true,
                 None => {
-                    self.is_on("pallet/rust-dev") && adds_installed_rust_component(command)
+                    let is_cross = self.is_on(pallets::CROSS);
+                    (is_cross || self.is_on("pallet/rust-dev")) && adds_to_rust(command, is_cross)
                         || self.has("core/python") && adds_existing_python_link(command)
                 }
             });
@@ -159,12 +160,12 @@ impl Stage<'_, '_> {
     }
 }
 
-fn adds_installed_rust_component(command: &Command) -> bool {
-    let words = "target component add clippy rustfmt wasm32-unknown-unknown wasm32-wasip1";
-    command.runs("rustup", "add")
-        && command.arguments().all(|word| {
-            is_in(words, word) || is_in("x86_64-unknown-linux-musl aarch64-unknown-linux-musl", word)
-        })
+/// Whether it adds only what the pallet has. A cross build computes its target, and cargo says if that is missing.
+fn adds_to_rust(command: &Command, is_cross: bool) -> bool {
+    let words = "target component add clippy rustfmt wasm32-unknown-unknown wasm32-wasip1 \
+        x86_64-unknown-linux-musl aarch64-unknown-linux-musl";
+    let is_there = |word: &str| is_in(words, word) || is_cross && word.contains(['$', '`']);
+    command.runs("rustup", "add") && command.arguments().all(is_there)
 }
 
 fn adds_existing_python_link(command: &Command) -> bool {
