@@ -27,12 +27,17 @@ pub fn judge<'p>(
             if !gates.contains_key(address) {
                 gates.insert(address, from.gate(address, settings.publishers[address])?);
             }
+            let is_cross = package.application.as_ref().is_some_and(|one| !one.target_pins.contains(&digest));
             judged.entry(package.name.clone()).or_default().push(
                 match (&gates[address], pins::package(&path)) {
                     (None, _) => Publisher::new(&from.state, address).unsigned_pin(name, digest),
                     // Left unjudged, an odd path would be a way to use the publisher's name without its signatures.
                     (Some(_), None) => {
                         Pin::refused(name, digest, "its publisher has no package of that name")
+                    }
+                    (Some(gate), Some(of)) if is_cross => {
+                        gate.on(package.platform())
+                            .judge_cross_pin(&of, name, digest, || from.index(name, digest))
                     }
                     (Some(gate), Some(of)) => pin(from, gate.on(package.platform()), &of, name, digest),
                 },

@@ -64,6 +64,8 @@ pub struct PlannedStage {
     pub steps: Vec<Step>,
     /// The configuration after the last instruction; that of the target has the whole history.
     pub config: Config,
+    /// It runs on amd64, although the build is for another platform. Never in a package.
+    pub is_cross: bool,
 }
 
 /// What a stage starts from.

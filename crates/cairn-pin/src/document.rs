@@ -130,7 +130,7 @@ impl Document {
     /// Where the base image is named, if the stage at this offset runs on the builder's platform.
     pub(super) fn cross_base(&self, offset: usize) -> Option<usize> {
         let first = &self.recipe.stages[self.ancestry(self.stage_at(offset)?).last()?];
-        first.platform.as_ref()?.text.contains("BUILDPLATFORM").then(|| range(first.base.span()).start)
+        first.is_for_builder().then(|| range(first.base.span()).start)
     }
 
     /// The lines of a stage and of those that it is based on.

@@ -274,6 +274,24 @@ class Platforms(ApplicationTest):
         self.assertEqual(others, [self.amd, *[self.index()] * 3])
         self.cairn("pin", "--check", *self.site())
 
+    def test_only_a_stage_for_the_builder_may_use_an_amd64_image_and_only_while_it_is_trusted(self) -> None:
+        self.release()
+        self.world.publish()
+        busybox = 'COPY busybox /\nARG BUILDARCH TARGETARCH\nRUN ["/busybox", "sh", "-c", "echo $BUILDARCH $TARGETARCH >/a"]'
+        shutil.copy(shutil.which("busybox"), self.dir)
+        self.write("Dockerfile", f"{ON_BUILDER} {CROSS}\n{busybox}\nFROM scratch\nCOPY --from=0 /a /\n")
+        self.cairn("pin", *self.site())
+        self.assertEqual((self.files(ARM) / "a").read_text(), "amd64 arm64\n")
+        self.assertIn("equal", self.cairn("reproduce", ARM, "--with=none", "."))
+        self.assertIn("is for amd64", self.cairn("build", ARM, "--target=0", ".", status=1))
+        text = self.read("Dockerfile")
+        self.write("Dockerfile", f"{text}COPY --from={text.split()[2]} . /\n")
+        self.cairn("build", ARM, ".", status=4)
+        self.write("Dockerfile", text)
+        self.world.cairn("ada", "withdraw", f"{CROSS}@{self.world.recorded(CROSS)}", "--reason=broken")
+        self.world.publish()
+        self.cairn("build", ARM, ".", status=4)
+
     def test_a_base_image_for_another_platform_is_refused(self) -> None:
         self.write("Dockerfile", f"FROM {HOST}/{TOP}@{self.amd}\n")
         self.assertIn("is for amd64", self.cairn("build", ARM, ".", status=1))

@@ -18,10 +18,15 @@ impl Engine {
     }
 
     /// Adds the emulator, if one is needed, to a request for a step of `package`.
-    pub(super) fn emulate(&self, package: &Name, request: &mut Request) -> Result<(), Cause> {
-        if !self.is_emulating() {
+    pub(super) fn emulate(
+        &self,
+        package: &Name,
+        platform: Platform,
+        request: &mut Request,
+    ) -> Result<(), Cause> {
+        if platform == Platform::NATIVE {
             return Ok(());
-        } else if self.tree.platform == Platform::Amd64 {
+        } else if platform == Platform::Amd64 {
             return Err(io::Error::other(
                 "an ARM machine cannot run amd64 steps: set CAIRN_IMAGES, or use cairn pull",
             )

@@ -7,6 +7,7 @@ use cairn_core::digest::Digest;
 use cairn_core::graph;
 use cairn_core::image::{Config, Image};
 use cairn_core::plan::{self, ImageRef, Plan};
+use cairn_core::platform::Platform;
 use cairn_core::store::{self, Claim, Guard, Lock};
 use cairn_core::tree::{self, Name};
 
@@ -164,7 +165,8 @@ impl Package<'_> {
         // A stage that only names an image, to copy from, may be for any platform.
         let platform = self.source.platform();
         for (place, stage) in plan.stages.iter().enumerate() {
-            let is_used = !stage.steps.is_empty() || place + 1 == plan.stages.len();
+            let runs_here = stage.is_cross && Platform::NATIVE == Platform::Amd64;
+            let is_used = !stage.steps.is_empty() && !runs_here || place + 1 == plan.stages.len();
             if is_used && stage.config.architecture != platform.architecture() {
                 let image = self.source.recipe.stages[stage.index].base.text.clone();
                 return Err(Error::Platform {

@@ -7,6 +7,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
 use cairn_core::plan::{self, CopyFrom, MountKind};
+use cairn_core::platform::Platform;
 use cairn_sandbox::{Outcome, Violation};
 
 use super::order::BOOTSTRAP;
@@ -106,7 +107,10 @@ impl Build<'_> {
             layer: at.output != Output::Tree,
             is_application: self.package.source.application.is_some(),
             network,
-            platform: self.package.engine.tree.platform,
+            platform: match self.plan.stages[at.stage].is_cross {
+                true => Platform::Amd64,
+                false => self.package.engine.tree.platform,
+            },
         })
     }
 
@@ -198,10 +202,10 @@ impl Build<'_> {
         // chain was built on ext4. Another order needs every digest of the chain anew.
         to_run.conditions.disk_order =
             self.package.name.group() == BOOTSTRAP && request.platform.unless_default().is_none();
-        if ownership == Ownership::Logical || engine.is_emulating() && request.uid == 0 {
+        if ownership == Ownership::Logical || request.platform != Platform::NATIVE && request.uid == 0 {
             to_run.below = ownership::below(&engine.store, &request.chain, below, request.uid)?;
         }
-        engine.emulate(self.package.name, &mut to_run)?;
+        engine.emulate(self.package.name, request.platform, &mut to_run)?;
         let outcome = match engine.options.secrets.provide(&request.secrets, &mut to_run) {
             Ok(()) => self.run_in_sandbox(at, &to_run),
             Err(error) => Err(error.into()),

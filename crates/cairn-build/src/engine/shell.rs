@@ -8,6 +8,7 @@ use std::fs::{self, File};
 
 use cairn_core::image::Config;
 use cairn_core::plan::{Account, Id};
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_sandbox::Status;
 
@@ -51,6 +52,7 @@ pub struct Shell<'a> {
     /// Holds the claim on those files.
     _package: Package<'a>,
     config: Config,
+    platform: Platform,
     /// The step that failed, if one did: the shell shows the files before it.
     pub failed: Option<Error>,
 }
@@ -88,6 +90,7 @@ impl Engine {
             files,
             _package: package,
             config: plan.stages[place].config.clone(),
+            platform: if plan.stages[place].is_cross { Platform::Amd64 } else { self.tree.platform },
             failed,
         })
     }
@@ -141,7 +144,7 @@ impl Shell<'_> {
             secrets: Vec::new(),
             is_application: self.engine.tree.packages[&self.name].application.is_some(),
             network: self.engine.options.network,
-            platform: self.engine.tree.platform,
+            platform: self.platform,
         };
         let tmp = self.engine.store.tmp_dir()?;
         let [upper, work] = ["tree", "work"].map(|name| tmp.path().join(name));
@@ -156,7 +159,7 @@ impl Shell<'_> {
         let places = Places { upper, work, scratch: Vec::new(), log };
         let circumstances = &self.engine.options.circumstances;
         let mut request = request.to_sandbox(trees, places, circumstances);
-        self.engine.emulate(&self.name, &mut request)?;
+        self.engine.emulate(&self.name, self.platform, &mut request)?;
         if terminal.is_some() {
             request.log = None;
             request.terminal = terminal;

@@ -210,6 +210,11 @@ impl Kind {
 }
 
 impl Stage {
+    /// Whether its `FROM` asks for the platform of the machine that builds.
+    pub fn is_for_builder(&self) -> bool {
+        self.platform.as_ref().is_some_and(|word| word.text.contains("BUILDPLATFORM"))
+    }
+
     /// Every word that names an image or another stage, beginning with the base.
     pub fn references(&self) -> impl Iterator<Item = &Word> {
         std::iter::once(&self.base).chain(self.instructions.iter().flat_map(|line| line.kind.froms()))

@@ -54,7 +54,14 @@ pub fn plan(
         let (state, base) = planner.begin(index, origin, base)?;
         let (state, steps) = planner.stage(index, state)?;
         let name = recipe.stages[index].name.clone();
-        planned.push(PlannedStage { name, index, base, steps, config: state.config() });
+        planned.push(PlannedStage {
+            name,
+            index,
+            base,
+            steps,
+            config: state.config(),
+            is_cross: state.is_cross,
+        });
         planner.states.push(state);
     }
     // A stage on the way becomes no image.
@@ -276,7 +283,11 @@ impl Planner<'_> {
                         "another base, or COPY --from for its files",
                     ));
                 }
-                (State::on_image(config), Base::Image(image))
+                let is_cross = self.recipe.is_application
+                    && self.recipe.stages[index].is_for_builder()
+                    && config.architecture == Platform::Amd64.architecture()
+                    && Platform::of(self.args) != Platform::Amd64;
+                (State { is_cross, ..State::on_image(config) }, Base::Image(image))
             }
         };
         if !state.variables.has("PATH") {
@@ -400,7 +411,7 @@ impl Planner<'_> {
                 None => arg.name.clone(),
             });
             let given = build_arg(self.recipe, self.args, &arg.name).map(str::to_owned);
-            let default = default.or_else(|| self.globals.get(&arg.name).map(str::to_owned));
+            let default = default.or_else(|| self.global(state, &arg.name).map(str::to_owned));
             if let Some(registry) = Registry::of_argument(&arg.name) {
                 state.registries.retain(|declared| *declared != registry);
                 state.registries.extend(default.is_none().then_some(registry));
@@ -414,6 +425,15 @@ impl Planner<'_> {
         }
         state.commit(format!("ARG {}", shown.join(" ")), true);
         Ok(())
+    }
+
+    /// A global argument as a stage sees it. Scripts compare these with the target's to choose a compiler.
+    fn global(&self, state: &State, name: &str) -> Option<&str> {
+        match name {
+            "BUILDARCH" if state.is_cross => Some(Platform::Amd64.architecture()),
+            "BUILDPLATFORM" if state.is_cross => Some(Platform::Amd64.as_str()),
+            _ => self.globals.get(name),
+        }
     }
 
     /// The value of a variable, which others may multiply.

@@ -30,6 +30,8 @@ pub(super) struct State {
     pub history: Vec<History>,
     /// That stage, by its place in the plan.
     pub base: Option<usize>,
+    /// See [`super::PlannedStage::is_cross`].
+    pub is_cross: bool,
 }
 
 impl State {
@@ -52,6 +54,7 @@ impl State {
             cmd_set: false,
             history,
             base: None,
+            is_cross: false,
         }
     }
 
@@ -68,6 +71,7 @@ impl State {
             cmd_set: false,
             history: Vec::new(),
             base: Some(place),
+            is_cross: self.is_cross,
         }
     }
 

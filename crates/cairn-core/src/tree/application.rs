@@ -14,7 +14,7 @@ use crate::containerfile::ignore::Patterns;
 use crate::containerfile::{self, Recipe};
 use crate::digest::Digest;
 use crate::image::Config;
-use crate::plan::{self, Needs, Plan};
+use crate::plan::{self, ImageRef, Needs, Plan};
 use crate::platform::Platform;
 use crate::text;
 
@@ -47,6 +47,8 @@ pub struct Application {
     pub exposed: Vec<String>,
     /// The lock file that each name such as `cargo-lock` stands for.
     pub locks: BTreeMap<String, String>,
+    /// The pins that some stage uses on the target platform. The others may be amd64 images in any build.
+    pub target_pins: Vec<Digest>,
 }
 
 /// The file that Docker, or else Podman, builds in a directory.
@@ -128,6 +130,7 @@ impl Tree {
         }
         let copied = Reach::without_chmod(&plan);
         application.exposed = context.private.into_iter().filter(|path| copied.includes(path)).collect();
+        application.target_pins = target_pins(&recipe, &plan);
         let path = Path::new(&recipe.path);
         let containerfile = FileEntry {
             path: path.strip_prefix(&dir).unwrap_or(path).display().to_string(),
@@ -177,8 +180,18 @@ impl Application {
         let patterns: Vec<String> = unlisted.iter().map(|path| literal_pattern(path)).collect();
         let (ignored, hidden) = (parse(&text)?, parse(&format!("{text}\n{}", patterns.join("\n")))?);
         unlisted.retain(|name| reach.includes(name) && !ignored.fit(name) && dir.join(name).exists());
-        Ok(Application { hidden, unlisted, exposed: Vec::new(), locks })
+        Ok(Application { hidden, unlisted, exposed: Vec::new(), locks, target_pins: Vec::new() })
     }
+}
+
+fn target_pins(recipe: &Recipe, plan: &Plan) -> Vec<Digest> {
+    let mut plan = plan.clone();
+    plan.stages.retain(|stage| !stage.is_cross);
+    let digest = |image| match image {
+        ImageRef::Digest { digest, .. } => Some(digest),
+        ImageRef::Package(_) => None,
+    };
+    Needs::of(recipe, &plan).images.into_keys().filter_map(digest).collect()
 }
 
 /// The line of an ignore file that matches only this path.
@@ -194,7 +207,9 @@ fn outline(recipe: &Recipe, args: &BTreeMap<String, String>) -> Result<(Plan, Re
         rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
     });
     let bare = Config::scratch("amd64");
-    let full = Config { env: mentioned.map(|name| format!("{name}=1")).collect(), ..bare.clone() };
+    // BUILDARCH depends on the base's architecture, so the two plans differ in that too.
+    let target = Config::scratch(Platform::of(args).architecture());
+    let full = Config { env: mentioned.map(|name| format!("{name}=1")).collect(), ..target };
     match [bare, full].map(|base| plan::plan(recipe, None, args, &|_| Some(base.clone()))) {
         [Ok(first), Ok(second)] if Reach::of(&first) == Reach::of(&second) => Ok((first, Reach::of(&second))),
         [Ok(plan), _] | [_, Ok(plan)] => Ok((plan, Reach::new(["/"]))),

@@ -7,6 +7,7 @@ use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::rc::Rc;
 
@@ -103,6 +104,21 @@ impl Gate {
             verdict = self.verdict_on(package, image);
         }
         Pin::new(name, digest, verdict)
+    }
+
+    /// The same for a pin of a stage that may run on amd64. A digest that this platform refuses is judged there.
+    pub fn judge_cross_pin(
+        &self,
+        package: &Name,
+        name: &str,
+        digest: Digest,
+        index: impl FnOnce() -> Option<Vec<u8>>,
+    ) -> Pin {
+        let pin = self.judge_pin(package, name, digest, index);
+        if pin.verdict().status() != Status::Refused || self.platform == Platform::Amd64 {
+            return pin;
+        }
+        self.on(Platform::Amd64).judge_pin(package, name, digest, || None)
     }
 }
 

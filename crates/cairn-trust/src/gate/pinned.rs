@@ -57,7 +57,8 @@ impl Gate {
                 }
             });
             if let (Some(base), Ok(platform)) = (base, entry.platform.parse()) {
-                let pin = base.on(platform).judge_pin(&package, &name, digest, || bases.index(&name, digest));
+                let pin =
+                    base.on(platform).judge_cross_pin(&package, &name, digest, || bases.index(&name, digest));
                 self.add_released_pin(entry.definition, &pin);
             }
         }
