@@ -8,61 +8,39 @@ use super::versions;
 impl Project {
     /// Why the project will not build with this version of a language, each with a remedy.
     pub fn conflicts(&self, dockerfile: &str, software: &str, version: &str) -> Vec<String> {
-        match software {
-            "python" => self.python_conflicts(version),
-            "node" => self.node_conflicts(dockerfile, version),
-            "php" => self.php_conflict(version).into_iter().collect(),
-            "ruby" => self.ruby_conflict(version).into_iter().collect(),
-            _ => Vec::new(),
-        }
-    }
-
-    fn python_conflicts(&self, version: &str) -> Vec<String> {
-        let conflict = |(path, text): (String, String)| {
-            let line = text
-                .lines()
-                .find(|line| line.starts_with("requires-python") || line.starts_with("python ="))?;
-            let range = line.split(['"', '\'']).nth(1).filter(|range| !allows(range, version))?;
-            Some(format!("{path} requires Python {range}: allow {version} there, and update the lock file"))
+        let (language, file) = match software {
+            // npm only warns about this.
+            "node" if dockerfile.contains("yarn") || dockerfile.contains("pnpm") => ("Node", "package.json"),
+            "php" => ("PHP", "composer.json"),
+            "python" => ("Python", "pyproject.toml"),
+            "ruby" => ("Ruby", "Gemfile"),
+            _ => return Vec::new(),
         };
-        self.files("pyproject.toml").into_iter().filter_map(conflict).collect()
-    }
-
-    fn node_conflicts(&self, dockerfile: &str, node: &str) -> Vec<String> {
-        // npm only warns about this.
-        let is_enforced = dockerfile.contains("yarn") || dockerfile.contains("pnpm");
-        let conflict = |(path, text): (String, String)| {
-            let package = Value::parse(text.as_bytes()).ok()?;
-            let range = package.get("engines")?.get("node")?.as_str()?;
-            (is_enforced && !allows(range, node))
-                .then(|| format!("{path} requires Node {range}: allow {node} there"))
-        };
-        self.files("package.json").into_iter().filter_map(conflict).collect()
-    }
-
-    fn php_conflict(&self, php: &str) -> Option<String> {
-        let (path, text) = self.files("composer.json").pop_first()?;
-        let package = Value::parse(text.as_bytes()).ok()?;
-        let range = package.get("require")?.get("php")?.as_str()?;
         // Composer's ~ is Python's ~=.
-        if allows(&range.replace('~', "~="), php) {
-            return None;
-        }
-        Some(format!("{path} requires PHP {range}: allow {php} there, and update the lock file"))
+        let tilde = if software == "php" { "~=" } else { "~" };
+        let excludes = |range: &String| !allows(&range.replace('~', tilde), version);
+        let conflict = |(path, text): (String, String)| {
+            let range = self.declared_range(software, &text).filter(excludes)?;
+            let remedy = format!("allow {version} there, and update the lock file");
+            Some(format!("{path} requires {language} {range}: {remedy}"))
+        };
+        self.files(file).into_iter().filter_map(conflict).collect()
     }
 
-    fn ruby_conflict(&self, ruby: &str) -> Option<String> {
-        let (path, text) = self.files("Gemfile").pop_first()?;
-        let line = text.lines().find(|line| line.starts_with("ruby "))?;
-        let range = if line.contains(".ruby-version") {
-            self.files(".ruby-version").pop_first()?.1.trim().trim_start_matches("ruby-").to_owned()
-        } else {
-            line.split(['"', '\'']).skip(1).step_by(2).collect::<Vec<_>>().join(", ")
+    fn declared_range(&self, software: &str, text: &str) -> Option<String> {
+        let line = |start: &str| text.lines().find(|line| line.starts_with(start));
+        let member = |section: &str| {
+            Some(Value::parse(text.as_bytes()).ok()?.get(section)?.get(software)?.as_str()?.to_owned())
         };
-        if allows(&range, ruby) {
-            return None;
+        match software {
+            "node" => member("engines"),
+            "php" => member("require"),
+            "python" => Some(line("requires-python").or(line("python ="))?.split(['"', '\'']).nth(1)?.into()),
+            _ if line("ruby ")?.contains(".ruby-version") => {
+                Some(self.files(".ruby-version").pop_first()?.1.trim().trim_start_matches("ruby-").to_owned())
+            }
+            _ => Some(line("ruby ")?.split(['"', '\'']).skip(1).step_by(2).collect::<Vec<_>>().join(", ")),
         }
-        Some(format!("{path} requires Ruby {range}: allow {ruby} there, and update the lock file"))
     }
 }
 
