@@ -37,26 +37,6 @@ pub struct Catalogue {
     package_names: OnceCell<String>,
 }
 
-/// What a place shows to a client that has no fingerprint for it.
-enum Offer {
-    /// It has signers, so its unsigned list must not be used.
-    Signed,
-    Unsigned(Index),
-    Unreachable(String),
-}
-
-impl Offer {
-    fn at(from: &Publishers<'_>, place: &str) -> Offer {
-        match listing(from, place) {
-            Ok(_) if document(from.store, place, "evidence.sha256").is_ok() => Offer::Signed,
-            Ok(listing) => Offer::Unsigned(listing),
-            // A registry has no index.json.
-            Err(_) if evidence::download(from.store, place, None, from.report).is_ok() => Offer::Signed,
-            Err(why) => Offer::Unreachable(why),
-        }
-    }
-}
-
 impl Catalogue {
     /// What the publisher at `address` signs or, if it has no signers, lists. `hint` is a fingerprint to try
     /// if it has signers and `root` is not given.
@@ -73,14 +53,21 @@ impl Catalogue {
         }
         let mut failure = Failure::failed(format!("cannot list the images of {address}"));
         for place in from.places(address) {
-            match Offer::at(from, &place) {
-                Offer::Signed if hint.is_some() => return Catalogue::open(from, address, hint, None),
-                Offer::Signed => return Err(Publisher::new(&from.state, address).unknown()),
-                Offer::Unsigned(listing) => {
+            let listing = listing(from, &place);
+            let has_signers = match listing {
+                Ok(_) => document(from.store, &place, "evidence.sha256").is_ok(),
+                // A registry has no index.json.
+                Err(_) => evidence::download(from.store, &place, None, from.report).is_ok(),
+            };
+            match listing {
+                // The unsigned list of a place with signers must not be used.
+                _ if has_signers && hint.is_some() => return Catalogue::open(from, address, hint, None),
+                _ if has_signers => return Err(Publisher::new(&from.state, address).unknown()),
+                Ok(listing) => {
                     let catalogue = Catalogue::unsigned(address, latest(&listing, from.platform));
                     return Ok(catalogue.with_indexes(from, &listing));
                 }
-                Offer::Unreachable(why) => failure = failure.cause(format!("{place}: {why}")),
+                Err(why) => failure = failure.cause(format!("{place}: {why}")),
             }
         }
         Err(failure.hint("name a published directory with --from or CAIRN_IMAGES"))
@@ -121,13 +108,9 @@ impl Catalogue {
             .subjects()
             .iter()
             .filter_map(|one| Some((one.name.clone(), (one.image?, layout::tag(&one.version)))));
-        Catalogue {
-            address: address.to_owned(),
-            root: gate.judge().ok().map(|judge| judge.trust.known.digest),
-            images: images.collect(),
-            gate: Some(gate),
-            package_names: OnceCell::new(),
-        }
+        let unsigned = Catalogue::unsigned(address, images.collect());
+        let root = gate.judge().ok().map(|judge| judge.trust.known.digest);
+        Catalogue { root, gate: Some(gate), ..unsigned }
     }
 
     pub(crate) fn unsigned(address: &str, images: BTreeMap<Name, (Digest, String)>) -> Catalogue {
