@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use cairn_core::containerfile::expand::{Meter, Rules, expand};
-use cairn_core::containerfile::{self, Arg, Instruction, Kind, Recipe, Run, Span};
+use cairn_core::containerfile::{self, Arg, Instruction, Kind, Recipe, Run, Span, Transfer};
 
 use super::edits::Edits;
 use super::is_in;
@@ -91,13 +91,17 @@ impl Line {
         matches!(self.kind, Kind::Cmd(_) | Kind::Entrypoint(_))
     }
 
-    /// Where a COPY or ADD puts its files.
-    pub fn destination(&self) -> Option<&str> {
+    /// What a COPY or ADD does.
+    pub fn transfer(&self) -> Option<&Transfer> {
         match &self.kind {
-            Kind::Copy(copy) => Some(&copy.transfer.dest.text),
-            Kind::Add(add) => Some(&add.transfer.dest.text),
+            Kind::Copy(copy) => Some(&copy.transfer),
+            Kind::Add(add) => Some(&add.transfer),
             _ => None,
         }
+    }
+
+    pub fn destination(&self) -> Option<&str> {
+        Some(&self.transfer()?.dest.text)
     }
 
     pub fn runs(&self, programs: &str, arguments: &str) -> bool {

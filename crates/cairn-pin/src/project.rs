@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use cairn_core::containerfile::Kind;
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::read_text;
 
@@ -34,16 +33,11 @@ impl Project {
             roots.push(PathBuf::from("."));
         }
         let mut directories = BTreeSet::from([String::new()]);
-        for line in document.stages.iter().flat_map(|stage| &stage.lines) {
-            let sources = match &line.kind {
-                Kind::Copy(copy) if copy.from.is_none() => &copy.transfer.sources,
-                Kind::Add(add) => &add.transfer.sources,
-                _ => continue,
-            };
-            for source in sources {
-                let path = format!("{}/", source.text.trim_start_matches("./").trim_matches('/'));
-                directories.extend(path.match_indices('/').map(|(end, _)| path[..=end].to_owned()));
-            }
+        let lines = document.stages.iter().flat_map(|stage| &stage.lines);
+        let local = lines.filter(|line| line.kind.froms().is_empty()).filter_map(Line::transfer);
+        for source in local.flat_map(|transfer| &transfer.sources) {
+            let path = format!("{}/", source.text.trim_start_matches("./").trim_matches('/'));
+            directories.extend(path.match_indices('/').map(|(end, _)| path[..=end].to_owned()));
         }
         directories.remove("./");
         Project { roots, directories }

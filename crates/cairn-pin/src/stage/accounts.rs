@@ -334,8 +334,6 @@ impl Stage<'_, '_> {
 fn owner(line: &Line) -> Option<&Word> {
     match &line.kind {
         Kind::User(user) => Some(user),
-        Kind::Copy(copy) => copy.transfer.chown.as_ref(),
-        Kind::Add(add) => add.transfer.chown.as_ref(),
-        _ => None,
+        _ => line.transfer()?.chown.as_ref(),
     }
 }
