@@ -28,6 +28,9 @@ impl Stage<'_, '_> {
             lines.extend(self.entry_point(base, original));
             lines.extend(self.install_prefix().map(str::to_owned));
             lines.extend(self.python_for_uv(base, original));
+            if original.name == "maven" && self.document.text.contains("MAVEN_HOME") {
+                lines.push("ENV MAVEN_HOME=/usr/share/maven".to_owned());
+            }
         }
         lines.extend(self.cgo(original));
         lines
