@@ -80,27 +80,27 @@ impl Pinned {
         if is_versioned && !(is_same_series && original.family == Family::Alpine) {
             remarks.extend(self.risk(document, project));
         }
+        let mut warn = |text: String| remarks.push(Remark::Warning(text));
         if original.has_setuptools() {
             let remedy = "install them if setup.py or an old dependency needs them";
-            remarks.push(Remark::Warning(format!("{package} has no setuptools or wheel: {remedy}")));
+            warn(format!("{package} has no setuptools or wheel: {remedy}"));
         }
         if !image.base_of.is_some_and(|stage| document.is_shipped(stage)) {
             return remarks;
         }
         if pallets::is_for_building(package) {
-            remarks.push(Remark::Warning(format!(
-                "the result includes the compilers of {package}: to ship less, build in an earlier stage"
-            )));
+            let remedy = "to ship less, build in an earlier stage";
+            warn(format!("the result includes the compilers of {package}: {remedy}"));
         }
         if original.software == "postgresql" && original.family == Family::Debian {
-            remarks.push(Remark::Warning(format!(
-                "{package} sorts text differently from Debian's image: dump and restore existing data"
-            )));
+            let remedy = "dump and restore existing data";
+            warn(format!("{package} sorts text differently from Debian's image: {remedy}"));
         }
-        if original.software == "base" && original.family != Family::Alpine {
-            remarks.push(Remark::Warning(format!(
-                "{package} has musl: programs that were linked with glibc will not run"
-            )));
+        let mut commands = document.lines_up_to(document.target).flat_map(|line| &line.commands);
+        let downloads = commands.any(|command| is_in("curl wget", command.program()));
+        let had_glibc = matches!(original.family, Family::Debian | Family::Distroless);
+        if (original.software == "base" || downloads) && had_glibc {
+            warn(format!("{package} has musl: programs that were linked with glibc will not run"));
         }
         remarks
     }

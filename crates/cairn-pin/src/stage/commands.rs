@@ -9,9 +9,14 @@ use crate::shell::{Command, Token};
 
 const NGINX_FILES: &str = "/etc/nginx/nginx.conf /etc/nginx/conf.d/default.conf";
 
+/// Only the official image has these. The pallet reads them too, so a redirection or COPY that writes one works.
+const FPM_FILES: &str = "/usr/local/etc/php-fpm.d/docker.conf /usr/local/etc/php-fpm.d/zz-docker.conf";
+const FPM_REMEDY: &str = "these settings are in /etc/php-fpm.d/www.conf";
+
 /// Options of GNU wget that busybox lacks.
 const WGET_OPTIONS: &str = "-N --content-disposition --https-only --method --no-hsts --progress \
     --retry-connrefused --secure-protocol --show-progress";
+const WGET_REMEDY: &str = "busybox lacks this option; remove it, or use ADD --checksum";
 
 impl Stage<'_, '_> {
     pub(super) fn translate_commands(&mut self, line: &Line) {
@@ -23,7 +28,8 @@ impl Stage<'_, '_> {
                 "echo" if original.has_dash() => self.keep_escapes(line, command),
                 "rm" if original.software == "node" => self.remove_npm_too(command),
                 "sed" if self.is_on("pallet/nginx") => self.check_edit_of_nginx(line, command),
-                "wget" => self.check_wget(command),
+                "wget" => self.check_arguments(command, WGET_OPTIONS, WGET_REMEDY),
+                _ if original.software == "php" => self.check_arguments(command, FPM_FILES, FPM_REMEDY),
                 _ => {}
             }
         }
@@ -98,11 +104,11 @@ impl Stage<'_, '_> {
         }
     }
 
-    fn check_wget(&mut self, command: &Command) {
-        let mut options = command.arguments().filter_map(|word| word.split('=').next());
-        if let Some(option) = options.find(|option| is_in(WGET_OPTIONS, option)) {
-            let remedy = "busybox lacks this option; remove it, or use ADD --checksum";
-            self.leave(command.range.start, &format!("wget {option}"), remedy);
+    /// Names the first argument that is among the `unusable` options or files.
+    fn check_arguments(&mut self, command: &Command, unusable: &str, remedy: &str) {
+        let mut arguments = command.arguments().filter_map(|word| word.split('=').next());
+        if let Some(argument) = arguments.find(|argument| is_in(unusable, argument)) {
+            self.leave(command.range.start, &format!("{} {argument}", command.program()), remedy);
         }
     }
 

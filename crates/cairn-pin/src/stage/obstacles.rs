@@ -1,7 +1,7 @@
 //! The lines that cannot be translated, and what the user can do about each.
 
 use cairn_core::containerfile::wildcard::glob;
-use cairn_core::containerfile::{Copy, Kind};
+use cairn_core::containerfile::{Copy, Kind, Pair};
 use cairn_core::url::is_url;
 
 use super::Stage;
@@ -38,12 +38,11 @@ const PROGRAMS: [(&str, &str); 13] = [
 ];
 
 /// Patterns for words that only make sense in the old images. A path also matches through its directories.
-const WORDS: [(&str, &str); 12] = [
+const WORDS: [(&str, &str); 11] = [
     ("*-unknown-linux-gnu", "use the target that ends with -musl"),
     ("/lib64 /usr/lib64 /lib/*-linux-gnu /usr/lib/*-linux-gnu", "libraries are in /usr/lib"),
     ("/usr/lib/ld-musl-*", "musl's loader is in /lib"),
     ("/usr/lib/gcc/*/[0-9]*", "gcc has another version; use $(gcc -print-file-name=FILE)"),
-    ("/usr/local/etc/php-fpm.d/*docker.conf", "these settings are in /etc/php-fpm.d/www.conf"),
     (
         "/etc/apache2 a2dis* a2en* apache2ctl",
         "the program is httpd, and it reads /usr/local/apache2/conf/httpd.conf",
@@ -70,19 +69,24 @@ impl Stage<'_, '_> {
             }
             Kind::Copy(copy) => {
                 self.check_copy(line, copy);
-                copy.transfer
-                    .inline
-                    .iter()
-                    .for_each(|file| self.check_words(line.range.start, &file.content.text));
+                for file in &copy.transfer.inline {
+                    self.check_words(line.range.start, &file.content.text);
+                }
             }
             _ => {}
         }
         if self.original().is_some() {
             self.check_scripts(line);
-            if line.is_start_command() || matches!(line.kind, Kind::Env(_)) {
+            if let Kind::Env(pairs) = &line.kind {
+                // A missing directory does no harm in a list to search.
+                let is_list = |pair: &&Pair| pair.key.text.ends_with("PATH") && pair.value.text.contains(':');
+                for pair in pairs.iter().filter(|pair| !is_list(pair)) {
+                    self.check_words(line.range.start, &pair.value.text);
+                }
+            } else if line.is_start_command() {
                 self.check_words(line.range.start, &line.text);
-            } else if let Some(destination) = line.destination() {
-                self.check_words(line.range.start, destination);
+            } else if let Some(path) = line.destination().filter(|path| !self.is_for_own_nginx(path)) {
+                self.check_words(line.range.start, path);
             }
         }
         for command in &line.commands {
@@ -140,6 +144,12 @@ impl Stage<'_, '_> {
                 NO_PACKAGE_MANAGER,
             );
         }
+    }
+
+    /// Whether a path is left to an nginx.conf that the file copies in, which decides what nginx reads.
+    fn is_for_own_nginx(&self, path: &str) -> bool {
+        let mut destinations = self.document.lines_up_to(self.index).filter_map(Line::destination);
+        path.starts_with("/etc/nginx/") && destinations.any(|file| file == "/etc/nginx/nginx.conf")
     }
 
     /// Whether only a distribution's package has created this directory.
