@@ -6,7 +6,7 @@ use cairn_core::tree::{Name, PACKAGE_NAMES};
 use super::Stage;
 use crate::line::Line;
 use crate::package_manager::{self, Operation};
-use crate::package_names::{BUILT_IN, Match};
+use crate::package_names::{BUILT_IN, Match, Replacement};
 use crate::shell::{Command, Token};
 use crate::{is_in, pallets};
 
@@ -68,7 +68,11 @@ impl Stage<'_, '_> {
 
     /// Returns whether the command can go. If not, it keeps only the packages that have no replacement.
     fn install(&mut self, line: &Line, command: &Command, words: &[&Token]) -> bool {
-        if command.is_conditional {
+        let has = |found: Replacement| self.missing(&found.packages).is_empty();
+        let adds = |name: &str| !self.pinner.replacement(name).is_some_and(has);
+        // A COPY line has no condition. That only matters if it would add something to the result.
+        let mut names = words.iter().flat_map(|word| package_manager::names(word));
+        if command.is_conditional && self.document.is_shipped(self.index) && names.any(adds) {
             let remedy = "move it into a RUN line of its own, or remove it, and run cairn pin again";
             self.leave(command.range.start, &format!("a conditional {}", command.program()), remedy);
             return false;
