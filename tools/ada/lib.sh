@@ -4,7 +4,7 @@ set -euo pipefail
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 ADA_WORK=$(realpath -m "${ADA_WORK:-$repository/out/ada}")
 ADA_BUILD=$(realpath -m "${ADA_BUILD:-$ADA_WORK/translated}")
-export ADA_BUILD ADA_WORK ADA_SOURCE=$ADA_WORK/src/gcc/ada GNAT_PACKAGE=$repository/tools/ada/gnat
+export ADA_BUILD ADA_WORK ADA_SOURCE=$ADA_WORK/src/gcc/ada GNAT_PACKAGE=$repository/packages/bootstrap/ac/gnat
 export AC=${AC:-$repository/packages/bootstrap/ac}
 
 fail() {
