@@ -32,10 +32,11 @@ def translate(options: argparse.Namespace) -> dict[str, str]:
     files = {name: (RUNTIME / name).read_text(encoding="ascii") for name in ("ac.h", "ac.c")}
     wanted = [library.load(name) for name in dict.fromkeys(options.units)]
     uses = elaboration.Uses()
-    for unit in wanted:
+    for unit in wanted:  # With --bind or --main, the list grows as each unit's needs become known.
         body = library.complete(unit)
         if not errors.reported:
             files[unit.name.replace(".", "-") + ".c"] = units.translate(unit, body, uses)
+        # This only saves memory: later units need the entities, but not the typed trees.
         unit.specification.statements.clear()
         body.statements.clear()
         gc.collect(0)

@@ -52,7 +52,7 @@ def package_instance(
     scope.declare(package)
     place = scope.view()
 
-    @cache
+    @cache  # It runs once: at the end of the unit, or earlier if a generic unit in this instance is instantiated.
     def check_body() -> None:
         if found := body_scope(generic, place, around):
             body, outer = found
@@ -82,6 +82,7 @@ def subprogram_instance(
         body, outer = body_scope(generic, place, around) or (unit, around)
         if not isinstance(body, syntax.Subprogram) or not body.body:
             raise CompileError(f"cannot find the body of {generic.name}")
+        # The formals were declared below the generic declaration. The body needs them below its own surroundings.
         inner = formals.view()
         inner.parent, inner.limit, inner.output, inner.path = outer, next(serials), place.output, place.path
         inner.inherit_context(outer)

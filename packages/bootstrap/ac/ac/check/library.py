@@ -62,7 +62,7 @@ def declare(unit: Unit, file: syntax.Compilation, tree: syntax.Unit, pragmas: li
     if not isinstance(parent, Package):
         raise unsupported("child of a generic unit", tree.at)
     scope = unit.scope = parent.scope.nested()
-    scope.limit = parent.end or scope.limit
+    scope.limit = parent.end or scope.limit  # A child does not see what its parent's body declares.
     if unit.parent:
         scope.inherit_context(unit.parent.scope)
     scope.output, scope.deferred = unit.specification.statements, deque()
@@ -134,7 +134,7 @@ def subunit(scope: Scope, stub: syntax.Stub) -> None:
     parsed = sources.parse(name, ".adb")
     if not parsed or not parsed[0].unit:
         raise CompileError(f"cannot find subunit {name}")
-    while name not in units:
+    while name not in units:  # Finds the enclosing library unit, whose body needs whatever the subunit names.
         name = name.rpartition(".")[0]
     place = scope.view()
     context_clause(place, parsed[0].context, load_body(units[name]))

@@ -60,6 +60,7 @@ def fits(scope: Scope, meaning: Meaning, expected: Type) -> bool:
         return meaning.accepts is not None and meaning.accepts(expected)
     if actual in UNIVERSAL:
         return scope.kind(expected) in (INTEGER_KINDS if actual is UNIVERSAL_INTEGER.type else (Kind.FLOAT,))
+    # Two different types fit only if both are access types, one is anonymous, and they designate the same.
     if actual.name and expected.name or actual.kind not in ACCESS_KINDS or actual.kind is not expected.kind:
         return False
     return conformance_key(Type("", actual.structure)) == conformance_key(Type("", expected.structure))
@@ -97,6 +98,7 @@ def build_alone(meaning: Meaning) -> ir.Expression:
 
 
 def only(scope: Scope, meanings: Meanings) -> Meaning:
+    """The single meaning, or else the single preferred one (RM 8.6(29-30))."""
     if len(meanings) > 1:
         preferred = [each for each in meanings if each.preferred]
         if len(preferred) != 1 and scope.formals:

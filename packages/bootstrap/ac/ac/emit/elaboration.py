@@ -101,6 +101,7 @@ def order(units: list[Unit], uses: Uses) -> list[tuple[Unit, Part]]:
             cycle = dict.fromkeys(parts[each].name for each in waiting[waiting.index(part) :])
             raise unsupported(f"cycle in the elaboration of {', '.join(cycle)}", parts[part].at)
         if part not in done:
+            # Going through `parts` instead of the set makes the order the same in every run.
             for each in filter((required(parts[part], part) | uses.parts_reached(part)).__contains__, parts):
                 place(each, [*waiting, part])
             done[part] = None

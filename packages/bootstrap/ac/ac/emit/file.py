@@ -3,7 +3,7 @@
 Translating an expression returns a C expression, and may first write statements that it needs, such as the declaration
 of a temporary. Where an expression is evaluated conditionally or repeatedly, `isolated` keeps those statements with it.
 
-Local names end in an underline and a number, which no Ada symbol or C keyword does.
+Local names look like `count_7_`. No Ada symbol or C keyword ends in an underline, so they cannot clash.
 """
 
 from __future__ import annotations

@@ -101,6 +101,7 @@ def for_loop(c: File, tree: ir.For) -> None:
 
 
 def case_statement(c: File, tree: ir.Case) -> None:
+    """Each choice becomes a case range, which GNU C has."""
     subtype = tree.selector.subtype
     structure = subtype.type.structure
 
@@ -116,7 +117,7 @@ def case_statement(c: File, tree: ir.Case) -> None:
 
 
 def raise_statement(c: File, tree: ir.Raise) -> None:
-    if not (tree.exception and tree.message):
+    if not (tree.exception and tree.message):  # A plain `raise;`. Every other one has been given a message.
         c.write(f"ac_reraise(&{c.occurrence});")
         return
     message = arrays.view(c, tree.message)

@@ -39,6 +39,7 @@ def translate(unit: Unit, body: Part, uses: Uses) -> str:
         c.definitions += indented(lines)
         uses.by[part] = c.used
         uses.by.update(c.defined.items())
+        # A part whose elaboration does nothing need not come before its users.
         if any(line not in ("{", "}") for line in lines[1:]):
             uses.home |= dict.fromkeys(c.defined, part)
     return c.text()
