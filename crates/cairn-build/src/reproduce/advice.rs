@@ -98,6 +98,10 @@ fn fix(difference: &Difference) -> Option<String> {
             "a later line removes or replaces the file that differs; do that in the same RUN"
         }
         Change::Repeated { .. } => "copy that file only once; engines disagree on whether to write it again",
+        Change::Content { cause: Cause::Time, .. } if path.ends_with(".jar") || path.ends_with(".war") => {
+            "give its files a fixed date: Maven's -Dproject.build.outputTimestamp=1980-02-01T00:00:00Z, \
+             or modificationtime=\"318211200000\" in Ant's <jar>"
+        }
         Change::Content { cause, .. } => fix_for(*cause)?,
         _ => return None,
     };
@@ -138,5 +142,17 @@ mod tests {
             assert_eq!(found.is_some(), expected.is_some(), "{path}");
             assert!(found.unwrap_or_default().ends_with(expected.unwrap_or_default()), "{path}");
         }
+    }
+
+    #[test]
+    fn a_time_in_a_jar_is_fixed_with_the_options_of_its_build_tool() {
+        let names_maven = |path: &str, cause| {
+            let (part, first, second) = Default::default();
+            let change = Change::Content { part, offset: 10, first, second, cause, is_text: false };
+            fix(&Difference { path: path.to_owned(), change }).is_some_and(|fix| fix.contains("Maven"))
+        };
+        assert!(names_maven("app/a.jar", Cause::Time));
+        assert!(!names_maven("app/a.jar", Cause::Order));
+        assert!(!names_maven("app/a.bin", Cause::Time));
     }
 }
