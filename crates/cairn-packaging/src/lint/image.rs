@@ -16,6 +16,9 @@ use std::io::BufReader;
 /// Where installers put what people read elsewhere.
 const MANUALS: [&[u8]; 4] = [b"usr/share/doc/", b"usr/share/gtk-doc/", b"usr/share/info/", b"usr/share/man/"];
 
+/// Dockerfiles that were written for Temurin's image run this script from `/`, so every Java pallet has it there.
+const TEMURIN_ENTRYPOINT: &[u8] = b"__cacert_entrypoint.sh";
+
 /// The user that packages are built by, before stage install.
 const BUILDER: u64 = 1000;
 
@@ -96,15 +99,16 @@ impl Seen<'_> {
             self.libtool.add(path);
         } else if path.starts_with(b"usr/share/licenses/") {
             self.licences += 1;
-        } else if !path.contains(&b'/') && matches!(entry.kind, Kind::File { .. }) && !self.is_copied(path) {
+        } else if !path.contains(&b'/') && matches!(entry.kind, Kind::File { .. }) && !self.is_meant(path) {
             self.top.add(path);
         }
     }
 
-    /// Whether a COPY names this file as its destination, so that it is there on purpose.
-    fn is_copied(&self, path: &[u8]) -> bool {
+    /// Whether this file is in `/` on purpose, as it is if a COPY names it as its destination.
+    fn is_meant(&self, path: &[u8]) -> bool {
         let destination = format!(" /{}", String::from_utf8_lossy(path));
-        self.definition.lines().any(|line| line.starts_with("COPY ") && line.ends_with(&destination))
+        path == TEMURIN_ENTRYPOINT
+            || self.definition.lines().any(|line| line.starts_with("COPY ") && line.ends_with(&destination))
     }
 
     /// `distributed`: the package is somebody's work, not only others put together, and for users.
@@ -165,6 +169,6 @@ mod tests {
     #[test]
     fn an_ordinary_image_is_not_blamed() {
         assert_eq!(rules(&[LICENCE, "usr/bin/man", "usr/share/manual/a", "usr/share/a.lang"], true), [""; 0]);
-        assert_eq!(rules(&["etc/passwd", "bzImage"], false), [""; 0]);
+        assert_eq!(rules(&["etc/passwd", "bzImage", "__cacert_entrypoint.sh"], false), [""; 0]);
     }
 }
