@@ -499,8 +499,12 @@ fn is_outside(address: &[u8; ADDRESS]) -> bool {
     let family = i32::from(u16::from_ne_bytes([address[0], address[1]]));
     let port = u16::from_be_bytes([address[2], address[3]]);
     const NAME_SERVICE: u16 = 53;
+    // Java reaches IPv4 addresses through IPv6 sockets, as ::ffff:127.0.0.1.
+    const MAPPED: [u8; 12] = [0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff];
+    let is_local = |ipv4: &[u8]| ipv4[0] == 127 || ipv4 == [0; 4];
     let local = match family {
-        libc::AF_INET => address[4] == 127 || address[4..8] == [0; 4],
+        libc::AF_INET => is_local(&address[4..8]),
+        libc::AF_INET6 if address[8..20] == MAPPED => is_local(&address[20..24]),
         libc::AF_INET6 => address[8..23] == [0; 15] && address[23] <= 1,
         _ => return false,
     };
@@ -530,6 +534,7 @@ mod tests {
         loopback[15] = 1;
         let mut other = loopback;
         other[0] = 0x20;
+        let mapped = |ip: [u8; 4]| v6(std::net::Ipv4Addr::from(ip).to_ipv6_mapped().octets());
         let cases = [
             (v4([192, 0, 2, 1], 80), true),
             (v4([127, 0, 0, 1], 8080), false),
@@ -538,6 +543,8 @@ mod tests {
             (v6(loopback), false),
             (v6([0; 16]), false),
             (v6(other), true),
+            (mapped([127, 0, 0, 1]), false),
+            (mapped([192, 0, 2, 1]), true),
             ([1; ADDRESS], false),
         ];
         for (address, outside) in cases {
