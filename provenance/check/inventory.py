@@ -36,6 +36,11 @@ C_HEADERS = {
     "byacc": ("yysccsid", r"(?m)^#define YYBYACC 1()"),
     "lrama": ("Lrama", r"(?m)^/\* A Bison parser, made by Lrama ([\d.]*\d)"),
 }
+# Programs in Rust wrote these parts of Rust's own source. The check cannot run them, so it only names the files.
+RUST_OUTPUTS = {
+    "syn-internal-codegen": "vendor/syn-*/src/gen/*.rs",
+    "unicode-table-generator": "library/core/src/unicode/unicode_data.rs",
+}
 # The lines that reveal a generator's options. Nothing else of a generated file is passed on.
 HINTS = re.compile(
     r"(?m)\$\(AUTOMAKE\)(?: --[a-z-]+)+|^runstatedir=|^#line \d+ \"[^\"\n]+\.(?:y|yy|l|ll|lex)\""
@@ -60,6 +65,8 @@ def stated(pattern: str, text: str) -> str | None:
 def identify(path: Path) -> tuple[str, str] | None:
     """The generator and its version. A file beside its input counts even if its header has been removed."""
     suffix = path.suffix
+    if suffix == ".rs":
+        return next(((name, "") for name, pattern in RUST_OUTPUTS.items() if path.match(pattern)), None)
     is_configure = path.name in ("configure", "configure.sh")
     if not (suffix in C_SUFFIXES or suffix in (".in", ".hin") or is_configure):
         return None

@@ -4,7 +4,7 @@ set -euo pipefail
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 export RC_PACKAGE=$repository/packages/bootstrap/rc
 RC_WORK=$(realpath -m "${RC_WORK:-$repository/out/rc}")
-export RC_WORK PATH=$RC_WORK/bin:$PATH
+export RC_WORK PATH=$RC_WORK/bin:$repository/packages/bootstrap/cargo-stubs:$PATH
 
 fail() {
     echo "${0##*/}: $*" >&2

@@ -33,7 +33,7 @@ pub fn find<'a>(name: &str, published: impl FnOnce() -> &'a str) -> Option<Repla
     })
 }
 
-/// Whether an image has a package, by its publisher's table.
+/// Whether an image has a package or a path, by its publisher's table.
 pub fn contains(published: &str, image: &Name, package: &str) -> bool {
     // A table without such rows was published before the pallets gained what is marked with a plus.
     if content_rows(published).next().is_some() {
@@ -41,6 +41,12 @@ pub fn contains(published: &str, image: &Name, package: &str) -> bool {
     } else {
         contents(BUILT_IN, image).any(|listed| listed == package)
     }
+}
+
+/// The official image's paths that ours has gained since this publisher's was built.
+pub fn lacking_paths<'a>(published: &'a str, image: &'a Name) -> impl Iterator<Item = &'a str> {
+    let paths = contents(BUILT_IN, image).filter_map(|listed| listed.strip_prefix('+'));
+    paths.filter(|path| path.starts_with('/') && !contains(published, image, path))
 }
 
 fn contents<'a>(table: &'a str, image: &'a Name) -> impl Iterator<Item = &'a str> {
@@ -97,7 +103,8 @@ mod tests {
             (own, "user/jq", true),
             (own, "core/node", false),
             ("user/jq\tjq\tjq\n", "core/node", true),
-            ("", "user/jq", false),
+            (BUILT_IN, "user/yarn", true),
+            ("", "user/yarn", false),
         ] {
             assert_eq!(contains(published, &node, package), expected, "{published}: {package}");
         }

@@ -7,8 +7,8 @@ use super::{is_in, package_names};
 pub const CROSS: &str = "pallet/cross-aarch64";
 
 /// Pallets that run as user 1000 in /home/user.
-const UNPRIVILEGED: &str =
-    "arm-none-eabi base clang elixir erlang gcc go java jre lua node perl php python ruby rust static";
+const UNPRIVILEGED: &str = "arm-none-eabi base clang clojure cobol elixir erlang gcc go java jre lua node \
+    perl php python ruby rust static";
 
 /// The language or server of a pallet: `java` for `pallet/java-21`.
 pub fn software(pallet: &Name) -> &str {
@@ -57,10 +57,21 @@ mod tests {
 
     fn copied_into(pallet: &str) -> Vec<String> {
         let text = definition(pallet);
-        let copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(" . "));
+        let copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(' '));
+        // Yarn and Corepack are whole without their links in /usr/bin.
+        let copies = copies.filter(|(_, paths)| paths.starts_with(". ") || paths.starts_with("/usr/share "));
         let inside =
             |name: &str| if name.starts_with("pallet/") { copied_into(name) } else { vec![name.to_owned()] };
         copies.flat_map(|(name, _)| inside(name)).collect()
+    }
+
+    fn has_openssl(pallet: &str) -> bool {
+        let text = definition(pallet);
+        let mut copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(' '));
+        copies.any(|(name, paths)| match name {
+            "core/openssl" => paths == ". /" || paths.starts_with("/usr/bin/openssl "),
+            _ => name.starts_with("pallet/") && paths == ". /" && has_openssl(name),
+        })
     }
 
     #[test]
@@ -74,9 +85,8 @@ mod tests {
                 text.contains("USER 1000:1000\nWORKDIR /home/user"),
                 "{pallet}"
             );
-            let has_openssl = copied.iter().any(|package| package == "core/openssl")
-                || text.contains("--from=core/openssl /usr/bin/openssl ");
-            assert!(has_openssl || pallet.base() == "static", "{pallet} lacks openssl, which wget runs");
+            let can_download = has_openssl(pallet.as_str()) || pallet.base() == "static";
+            assert!(can_download, "{pallet} lacks openssl, which wget runs");
             if let Some((uid, gid)) = database_user(&pallet).and_then(|user| user.split_once(':')) {
                 assert!(text.contains(&format!("install -d -o {uid} -g {gid} ")), "{pallet}");
             }

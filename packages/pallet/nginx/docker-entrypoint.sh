@@ -49,10 +49,9 @@ check_paths() {
     grep -qsx 'pid /tmp/nginx.pid;' /etc/nginx/nginx.conf || return 0
     is_writable /tmp || fail "nginx cannot write to /tmp" "With --read-only, add: --tmpfs /tmp"
     ln -s /tmp/nginx.pid /run/nginx.pid 2>/dev/null || : # for health checks
-    if [ ! -L /var/log/nginx/access.log ] && grep -q 'access_log /dev/stdout' /etc/nginx/nginx.conf; then
-        warn "warning: the default logs go to the container's output, not to /var/log/nginx" \
-            "For files, put this in /etc/nginx/conf.d/logs.conf:" \
-            "access_log /var/log/nginx/access.log main; error_log /var/log/nginx/error.log;"
+    if [ ! -w /var/log/nginx/access.log ] && [ ! -L /var/log/nginx/access.log ] && ! is_writable /var/log/nginx; then
+        warn "warning: the default logs go to the container's output, not to /var/log/nginx, where user $(id -u) cannot write" \
+            "For files, run this on the host: chown $(id -u) DIRECTORY"
     fi
 }
 

@@ -54,6 +54,15 @@ class Nginx(ServiceTest):
         self.assertNotIn("entrypoint", server.logs())
 
     @needs_our_build
+    def test_logs_go_to_a_mounted_directory(self) -> None:
+        logs = self.directory(owner="101:101")
+        server = self.start(f"--volume={logs}:/var/log/nginx")
+        server.sh("curl -s 127.0.0.1/seen")
+        self.stop(server)
+        self.assertIn("GET /seen", (logs / "access.log").read_text())
+        self.assertNotIn("warning", server.logs())
+
+    @needs_our_build
     def test_setups_for_the_released_pallet_keep_working(self) -> None:
         template = "log_format main 'mine $uri'; access_log /dev/stdout main; aio on;\n" + site(81, "$WORD")
         server = self.start(

@@ -6,10 +6,11 @@ use cairn_core::containerfile::{Kind, Word};
 
 use super::{Stage, State};
 use crate::account_command::AccountCommand;
-use crate::is_in;
 use crate::line::{Line, range, words};
 use crate::original::Family;
+use crate::package_names::lacking_paths;
 use crate::shell::{Command, Operator, Token};
+use crate::{Pinned, is_in};
 
 /// Accounts of `core/filesystem` whose names or ids are free in the official images. Each is a user and a group.
 const OURS: [(&str, &str); 6] = [
@@ -26,9 +27,6 @@ const DEBIAN_GROUPS: &str = "plugdev staff sudo";
 
 const PASSWD: &str = "/etc/passwd";
 const GROUP: &str = "/etc/group";
-
-const ADD_NODE: &str =
-    "RUN sed -i '/^user:/s/user/node/g' /etc/passwd /etc/group && install -d -o 1000 -g 1000 /home/node";
 
 /// What the lines so far have done to the accounts.
 #[derive(Clone, Default)]
@@ -127,10 +125,13 @@ impl Accounts {
                 vec![self.add_group(command, command.get("gid"))]
             }
             ("useradd" | "adduser", []) => self.add_user(command)?,
-            ("usermod", []) => {
-                self.modify(PASSWD, command, &[("uid", 3), ("gid", 4), ("home", 6), ("shell", 7)])?
+            // busybox cannot change an account, so these stay, and get user/shadow.
+            ("usermod" | "groupmod", []) => {
+                let (file, option) =
+                    if command.program == "usermod" { (PASSWD, "uid") } else { (GROUP, "gid") };
+                self.claim(file, "", &command.get(option)?.value);
+                return None;
             }
-            ("groupmod", []) => self.modify(GROUP, command, &[("gid", 3)])?,
             ("userdel" | "deluser", []) => {
                 self.forget(&command.name().value);
                 vec![format!("deluser{} {name}", flag(" --remove-home", command.has("remove")))]
@@ -144,7 +145,7 @@ impl Accounts {
             let group = Token { raw: group.to_owned(), value: group.to_owned(), ..Token::default() };
             commands.push(format!("addgroup {name} {}", self.group_name(&group)?));
         }
-        if commands.is_empty() { None } else { Some(commands) }
+        Some(commands)
     }
 
     fn add_group(&mut self, command: &AccountCommand<'_>, id: Option<&Token>) -> String {
@@ -192,27 +193,6 @@ impl Accounts {
             option("-g", given("comment gecos")),
         ];
         commands.push(format!("adduser -D{} {name}", options.concat()));
-        Some(commands)
-    }
-
-    /// busybox cannot change an account, so this edits its line. `fields` has the field's number for each option.
-    fn modify(
-        &mut self,
-        file: &'static str,
-        command: &AccountCommand<'_>,
-        fields: &[(&str, u8)],
-    ) -> Option<Vec<String>> {
-        let unquoted = |token: &Token| token.raw.replace(['"', '\''], "");
-        let (name, mut commands) = (unquoted(command.name()), Vec::new());
-        for (option, field) in fields {
-            let Some(value) = command.get(option) else { continue };
-            if is_in("uid gid", option) && value.value.starts_with(char::is_alphabetic) {
-                return None;
-            } else if *field == 3 {
-                self.claim(file, "", &value.value);
-            }
-            commands.push(format!("sed -i \"/^{name}:/s|:[^:]*|:{}|{}\" {file}", unquoted(value), field - 1));
-        }
         Some(commands)
     }
 
@@ -301,17 +281,15 @@ impl Stage<'_, '_> {
             commands.flat_map(Command::arguments).chain([&*owner_text]).flat_map(words).collect();
         let (offset, was_node) =
             (line.range.start, self.original().is_some_and(|original| original.name == "node"));
-        let mut changes = line.commands.iter().filter_map(AccountCommand::parse);
-        // Such an account gets 1001, because node has 1000.
-        let creates_account = changes.any(|command| !command.has("system uid gid"));
         let needs_nonroot = self.was(Family::Distroless) && named.contains(&"nonroot");
-        let needs_node = named.contains(&"node") || line.text.contains("/home/node") || creates_account;
         if needs_nonroot && let Some(word) = owner {
             self.outcome.edits.replace(range(word.span()), "65532:65532");
-        } else if was_node && needs_node {
-            if self.is_on("pallet/node") && self.state.done.insert("node") {
-                self.setup.push(ADD_NODE.to_owned());
-                self.state.accounts.forget("user");
+        } else if was_node && named.contains(&"node") {
+            let lacks_account = |base: &Pinned| {
+                lacking_paths(self.pinner.table_of(base), &base.package).any(|path| path == "/home/node")
+            };
+            if self.base().is_some_and(lacks_account) {
+                self.leave(offset, "the account node", "the publisher's pallet lacks it; write 1000");
             }
         } else if self.was(Family::Debian)
             && named.contains(&"www-data")

@@ -98,6 +98,13 @@ impl Stage<'_, '_> {
                 self.warn(offset, format!("changing {} no longer changes what is installed", word.raw));
             }
         }
+        // The distributions' build tools depend on Java, while ours take whichever Java the stage has.
+        let mut names = words.iter().flat_map(|word| package_manager::names(word));
+        let is_on_java = self.base().is_some_and(|base| is_in("java jre", pallets::software(&base.package)));
+        let has_java = is_on_java || self.has("core/openjdk") || self.has("core/openjdk-21");
+        if !has_java && names.any(|name| is_in("ant apache-ant maven", name)) {
+            self.replace_package(line, command.range.start, "default-jdk");
+        }
         if replaced.len() == words.len() {
             return true;
         }

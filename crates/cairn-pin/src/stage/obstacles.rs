@@ -14,8 +14,8 @@ use crate::{is_in, pallets};
 const NO_PACKAGE_MANAGER: &str =
     "there is no package manager; name the packages in a plain RUN apk add, and run cairn pin again";
 
-const SHADOW_UTILS: &str = "useradd groupadd usermod groupmod gpasswd chsh";
-const NO_SHADOW_UTILS: &str = "use busybox's adduser and addgroup, or a numeric USER";
+/// The programs of `user/shadow`. It is added where busybox's commands cannot replace them.
+const SHADOW_UTILS: &str = "useradd userdel usermod groupadd groupdel groupmod";
 
 /// Programs that no pallet has.
 const PROGRAMS: [(&str, &str); 13] = [
@@ -25,7 +25,7 @@ const PROGRAMS: [(&str, &str); 13] = [
         "there is no apt; remove this command",
     ),
     ("dpkg dpkg-architecture dpkg-query", "there is no dpkg; for the architecture, use ARG TARGETARCH"),
-    (SHADOW_UTILS, NO_SHADOW_UTILS),
+    ("chsh gpasswd", "use usermod"),
     ("rustup", "remove it; pallet/rust-dev has clippy, rustfmt and the targets for musl and WebAssembly"),
     ("musl-gcc", "use gcc, which compiles for musl"),
     ("pecl pear install-php-extensions", "unpack the extension, and give its path to docker-php-ext-install"),
@@ -106,8 +106,8 @@ impl Stage<'_, '_> {
     fn check_scripts(&mut self, line: &Line) {
         for script in self.project.scripts(line) {
             let code = script.lines().filter(|text| !text.trim_start().starts_with('#'));
-            if let Some(program) = code.flat_map(words).find(|word| is_in(SHADOW_UTILS, word)) {
-                self.leave(line.range.start, &format!("{program} in this line's script"), NO_SHADOW_UTILS);
+            if code.flat_map(words).any(|word| is_in(SHADOW_UTILS, word)) {
+                self.require(line.range.start, "user/shadow");
             }
         }
     }
@@ -116,6 +116,9 @@ impl Stage<'_, '_> {
         let is_wrapper =
             command.is_nested || is_in("sh bash xargs", command.program()) || text.contains("$(");
         let programs = if is_wrapper { words(text).collect() } else { vec![command.program()] };
+        if programs.iter().any(|program| is_in(SHADOW_UTILS, program)) {
+            self.require(command.range.start, "user/shadow");
+        }
         let missing = |program: &str| PROGRAMS.iter().find(|(names, _)| is_in(names, program));
         if let Some((program, (_, remedy))) =
             programs.into_iter().find_map(|name| Some((name, missing(name)?)))

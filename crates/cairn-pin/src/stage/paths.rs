@@ -10,6 +10,7 @@ use cairn_core::failure::Result;
 use super::Stage;
 
 use crate::line::{Line, places, range};
+use crate::package_names::lacking_paths;
 use crate::{Pinned, pallets, versions};
 
 /// Directories that other distributions merge or prefer. A file of one may be in any other of its row.
@@ -38,9 +39,22 @@ impl Stage<'_, '_> {
         if line.is_start_command() && self.original().is_some_and(|original| original.software == "php") {
             self.replace_path(&own, "/usr/local/etc/php-fpm.conf", "/etc/php-fpm.conf");
         }
-        // A stage may also have it from a copy of a whole other stage.
-        if self.has_moved() && self.outcome.used.iter().any(|(_, package)| package.as_str() == "user/tini") {
-            self.move_path(&own, "/sbin/tini", "/usr/bin/tini");
+        if self.has_moved() {
+            self.name_lacking_paths(line);
+        }
+    }
+
+    /// Our images have links at the official paths, but a publisher may still serve older ones.
+    fn name_lacking_paths(&mut self, line: &Line) {
+        for (catalogue, image) in self.outcome.used.clone() {
+            for path in lacking_paths(catalogue.package_names(self.pinner.from), &image) {
+                let remedy =
+                    format!("the publisher's {image} lacks it; ask for a newer one, or use another path");
+                if places(&line.text, path).next().is_some() {
+                    self.leave(line.range.start, path, &remedy);
+                }
+                self.name_file_with(line.range.start, path, &remedy);
+            }
         }
     }
 
@@ -67,9 +81,6 @@ impl Stage<'_, '_> {
         let series = versions::series(software, &image.version);
         match software {
             "python" => self.replace_python_version(part, &series),
-            "go" => self.move_path(part, "/usr/local/go", "/usr/lib/go"),
-            "java" | "jre" => self.move_path(part, "/opt/java/openjdk", &format!("/usr/lib/jvm/{series}")),
-            "node" => self.move_path(part, "/nodejs/bin/node", "/usr/bin/node"),
             "php" => self.move_path(part, "/usr/local/etc/php-fpm.d/www.conf", "/etc/php-fpm.d/www.conf"),
             "postgresql" => {
                 let Some(old) = original.version.as_ref().map(|old| versions::series(software, old)) else {
@@ -92,15 +103,19 @@ impl Stage<'_, '_> {
         }
     }
 
-    /// Corrects a path in the line, and names any other file of the project that uses it.
     fn move_path(&mut self, part: &Range<usize>, old: &str, new: &str) {
-        self.replace_path(part, old, new);
-        if old != new
-            && self.outcome.searched.insert(old.to_owned())
-            && let Some(file) = self.project.file_with(old)
+        if old != new {
+            self.replace_path(part, old, new);
+            self.name_file_with(part.start, old, &format!("if it runs in this image, write {new}"));
+        }
+    }
+
+    fn name_file_with(&mut self, offset: usize, path: &str, remedy: &str) {
+        if self.outcome.searched.insert(path.to_owned())
+            && let Some(file) = self.project.file_with(path)
         {
             let file = file.strip_prefix(".").unwrap_or(&file).display();
-            self.warn(part.start, format!("{file} uses {old}: if it runs in this image, write {new}"));
+            self.warn(offset, format!("{file} uses {path}: {remedy}"));
         }
     }
 

@@ -8,7 +8,7 @@ use super::Stage;
 use crate::compilers::{installs_node_packages, installs_python_packages, uses_compiler};
 use crate::line::{Line, range, words};
 use crate::original::{Family, Original};
-use crate::{is_in, pallets, versions};
+use crate::{is_in, versions};
 
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
 
@@ -110,11 +110,11 @@ impl Stage<'_, '_> {
         if original.has_build_tools() && runs("python3") {
             self.require(line.range.start, "core/python");
         }
-        if runs("corepack") {
-            // Corepack has its own command called yarn, which replaces any other.
-            self.install_with_npm(line, "corepack", "--force corepack@0.36.0");
-        } else if runs("yarn") && !self.state.done.contains("corepack") {
-            self.install_with_npm(line, "yarn", "yarn@1.22.22");
+        for tool in ["corepack", "yarn"].into_iter().filter(|tool| runs(tool)) {
+            let installs = |other: &Line| other.runs("npm", "-g --global") && other.text.contains(tool);
+            if self.has("core/node") && !self.document.lines_up_to(self.index).any(installs) {
+                self.require(line.range.start, &format!("user/{tool}"));
+            }
         }
     }
 
@@ -143,25 +143,6 @@ impl Stage<'_, '_> {
             None => {
                 self.leave(offset, "this line", &format!("it needs {packages}; ask the publisher for that"))
             }
-        }
-    }
-
-    fn install_with_npm(&mut self, line: &Line, tool: &'static str, release: &str) {
-        let earlier =
-            self.document.lines_up_to(self.index).filter(|other| other.range.start <= line.range.start);
-        let installs =
-            earlier.flat_map(|line| &line.commands).filter(|command| command.runs("npm", "-g --global"));
-        let is_installed =
-            installs.flat_map(|npm| npm.arguments()).any(|name| name.split('@').next() == Some(tool));
-        if !self.has("core/node") || !self.state.done.insert(tool) || is_installed {
-            return;
-        }
-        let install = format!(
-            "RUN npm install --global --prefix /usr/local {release} && rm -rf /root/.npm /tmp/node-compile-cache"
-        );
-        match self.base().map(|base| pallets::software(&base.package)) {
-            Some("node") => self.setup.push(install),
-            _ => self.insert_before(line, &[install]),
         }
     }
 

@@ -14,7 +14,7 @@ const GROUPS: [(&str, &str, &str); 6] = [
     ("core", "Libraries and tools", "What the others are built from."),
     ("bootstrap", "Bootstrap", "How the first compilers are built."),
     ("crates", "Rust crates", "The dependencies of Rust programs, as source."),
-    ("modules", "Go modules", "The dependencies of Go programs, as source."),
+    ("modules", "Go and npm modules", "The dependencies of Go and Node programs, as source."),
 ];
 
 /// Other names that people search for.

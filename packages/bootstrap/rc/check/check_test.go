@@ -200,14 +200,6 @@ func TestBodiesThatCannotBeTypedAreReportedEveryTime(t *testing.T) {
 	}
 }
 
-func TestAFeatureThatChangesWhatCodeMeansIsRefused(t *testing.T) {
-	names, crate := minicore.Load(t, "#![feature(new_range)] fn example() { 0..1; }")
-	failure := syntax.Catch(func() { New(solve.New(items.New(names), nil)).Body(minicore.Find(crate, "example")) })
-	if failure == nil || failure.Message != "the feature `new_range` is not supported" {
-		t.Errorf("got %v", failure)
-	}
-}
-
 func TestAPanicInIndexPointsAtTheBrackets(t *testing.T) {
 	checker, crate := load(t, `impl core::ops::Index<u8> for S { type Output = (); } let s: S; s[0];`)
 	stmts := checker.Body(minicore.Find(crate, "example")).Value.Kind.(*thir.Block).Stmts

@@ -97,7 +97,15 @@ func (b *body) expectedInputs(at syntax.Node, inputs types.Args, output *types.T
 }
 
 // learned fills in the shapes that t's variables have been given, without tying t to any other type variable.
-// rustc relates the two sides by subtyping, which leaves their variables distinct.
+// It must match `expected_input_tys` in rustc's `check_argument_types` (rustc_hir_typeck/src/fn_ctxt/checks.rs), which
+// relates the two sides by subtyping, and so leaves their variables distinct.
+//
+//	fn pair<A, B>(a: A, b: B) -> (A, B) { (a, b) }
+//	fn first<T>(p: (T, T)) -> T { p.0 }
+//	first(pair(&1u8, &mut 2u8));
+//
+// The call of pair is expected to give `(?T, ?T)`. If both arguments were expected to be ?T, the second would be coerced
+// to `&u8`. rustc makes no such coercion, and so rejects this call.
 func (b *body) learned(t *types.Type) *types.Type {
 	switch {
 	case !t.Has(types.HasVar):
@@ -110,7 +118,15 @@ func (b *body) learned(t *types.Type) *types.Type {
 	return b.generalize(b.infer.Resolve(t))
 }
 
-// generalize replaces each type variable with a new one, except where subtyping demands equal types.
+// generalize replaces each type variable with a new one, except where subtyping demands equal types. It
+// imitates `Generalizer::tys` (rustc_infer/src/infer/relate/generalize.rs), but does not know the variance of a struct's
+// or enum's parameters, and takes none for invariant.
+//
+//	fn wrap<W>(x: W) -> W { x }
+//	fn take<T: ?Sized>(_: (&T, &T)) {}
+//	take(wrap((&[1u8][..], &[2u8])));
+//
+// ?W becomes `(&?1, &?2)`, not `(&?T, &?T)`. So the second array is not unsized, and rustc rejects this call too.
 func (b *body) generalize(t *types.Type) *types.Type {
 	switch {
 	case t.Kind == types.Var:

@@ -2,42 +2,15 @@
 
 package check
 
-import (
-	"slices"
+import "rc/defs"
 
-	"rc/defs"
-	"rc/syntax"
-)
-
-// refusedFeatures change the meaning of code that rc would otherwise accept.
-// Neither the standard library nor rustc enables any.
-var refusedFeatures = []string{
-	"generic_const_exprs",
-	"inherent_associated_types",
-	"min_generic_const_args",
-	"negative_bounds",
-	"new_range",
-	"non_lifetime_binders",
-	"pin_ergonomics",
-	"reborrow",
-	"ref_pat_eat_one_layer_2024",
-	"ref_pat_eat_one_layer_2024_structural",
-	"type_changing_struct_update",
-}
-
-// featuresOf returns the features that a crate enables, and fails if rc must refuse one.
+// featuresOf returns the features that a crate enables.
 func (c *Checker) featuresOf(crate *defs.Crate) map[string]bool {
 	if enabled := c.features[crate]; enabled != nil {
 		return enabled
 	}
-	if attr := crate.Root.Attrs.Find("rustc_never_type_options"); attr != nil {
-		syntax.Fail(attr, "`rustc_never_type_options` is not supported")
-	}
 	enabled := map[string]bool{}
 	for _, feature := range crate.Root.Attrs.List("feature") {
-		if slices.Contains(refusedFeatures, feature.Name) {
-			syntax.Fail(feature.Tokens[0], "the feature `%s` is not supported", feature.Name)
-		}
 		enabled[feature.Name] = true
 	}
 	c.features[crate] = enabled

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"rc/defs"
 	"rc/expand"
@@ -28,6 +29,7 @@ type Loader struct {
 	loaded      map[string]outcome
 	macroCrates map[string]*defs.Crate
 	server      *expand.Server
+	features    func() ([]string, error)
 }
 
 type outcome struct {
@@ -40,6 +42,7 @@ func NewLoader(table []*Spec, sourceDir, libc string) *Loader {
 	return &Loader{
 		Names: names.New(), table: table, source: sourceDir, libc: libc,
 		loaded: map[string]outcome{}, macroCrates: map[string]*defs.Crate{},
+		features: sync.OnceValues(func() ([]string, error) { return readLanguageFeatures(sourceDir) }),
 	}
 }
 
@@ -72,7 +75,9 @@ func (l *Loader) LoadProgram(spec *Spec) (*defs.Crate, error) {
 }
 
 func (l *Loader) load(spec *Spec, root string) (crate *defs.Crate, err error) {
-	source := names.Source{Name: spec.Name, ID: spec.ID, Config: spec.config(l.libc), Sysroot: l.sysroot}
+	source := names.Source{
+		Name: spec.Name, ID: spec.ID, Config: spec.config(l.libc), Sysroot: l.sysroot, LanguageFeatures: l.features,
+	}
 	if source.Externs, err = l.externs(spec); err != nil {
 		return nil, err
 	}

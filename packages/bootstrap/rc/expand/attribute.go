@@ -1,4 +1,4 @@
-// Attributes: which are not macros, the built-in macros among the others, and the input that a macro gets.
+// Attributes: the built-in macros among them, and the input that a macro gets.
 
 package expand
 
@@ -8,29 +8,6 @@ import (
 
 	"rc/syntax"
 )
-
-// inert lists the language's own attributes, sorted for a binary search.
-var inert = strings.Fields(`
-	allow allow_internal_unsafe allow_internal_unstable automatically_derived cfi_encoding cold collapse_debuginfo
-	compiler_builtins coverage crate_name crate_type debugger_visualizer default_lib_allocator deny deprecated doc
-	expect export_name feature ffi_const ffi_pure forbid fundamental ignore inline instruction_set lang link link_name
-	link_ordinal link_section linkage macro_escape macro_export macro_use marker must_not_suspend must_use naked
-	no_builtins no_implicit_prelude no_link no_main no_mangle no_std non_exhaustive optimize panic_handler path
-	prelude_import proc_macro proc_macro_attribute proc_macro_derive recursion_limit repr sanitize should_panic stable
-	target_feature thread_local track_caller type_length_limit unstable unstable_feature_bound used warn
-	windows_subsystem`)
-
-var tools = []string{"clippy", "diagnostic", "miri", "rust_analyzer", "rustfmt"}
-
-// IsInert reports whether an attribute belongs to the language or to a tool, and so is not a macro call.
-func IsInert(attr *syntax.Attr) bool {
-	name := attr.Name()
-	if name == "" {
-		return slices.Contains(tools, attr.Path.Segments[0].Name)
-	}
-	_, found := slices.BinarySearch(inert, name)
-	return found || strings.HasPrefix(name, "rustc_")
-}
 
 // ListedPaths returns the paths in an attribute such as `#[derive(A, b::C)]`.
 func ListedPaths(attr *syntax.Attr) (paths []*syntax.Path) {

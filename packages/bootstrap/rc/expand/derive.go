@@ -153,6 +153,7 @@ func (d *deriver) impl(trait, members string, bounds ...string) []*syntax.Item {
 			arg = &syntax.PathType{Span: param.Span, Path: syntax.NewPath(param.Name.Span, param.Name.Name)}
 		}
 		args.Args, param.Default = append(args.Args, arg), nil
+		param.Attrs = slices.DeleteFunc(param.Attrs, func(attr *syntax.Attr) bool { return attr.Name() == "pointee" })
 		if isTypeParam(param) {
 			param.Bounds = append(d.bounds(bounds), param.Bounds...)
 		}

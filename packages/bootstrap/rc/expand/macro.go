@@ -38,6 +38,9 @@ func NewMacro(item *syntax.Item) *Macro {
 		m.Builtin = item.Name.Name
 		if list := item.Attrs.List("rustc_builtin_macro"); len(list) > 0 {
 			m.Builtin = list[0].Name
+			for _, helper := range list[len(list)-1].List { // As in `(Default, attributes(default))`.
+				m.Helpers = append(m.Helpers, helper.Name)
+			}
 		}
 	case transparency == "transparent":
 		m.transparency = syntax.Transparent

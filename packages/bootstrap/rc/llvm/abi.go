@@ -98,6 +98,10 @@ func (c *convention) parameter(l *layout.Layout) (p passing) {
 
 // parameterOfC passes a struct in registers if it has at most two words and they all fit, and else on the stack.
 func (c *convention) parameterOfC(l *layout.Layout) passing {
+	const byAddress = "rustc_pass_indirectly_in_non_rustic_abis" // In core, only `VaList` has it.
+	if t := l.Type; t != nil && t.IsStruct() && t.Def.Attrs.Has(byAddress) {
+		syntax.Fail(t.Def, "`%s` is not supported in a C signature, because of its attribute `%s`", t, byAddress)
+	}
 	onStack := passing{indirect, []string{"ptr"}, fmt.Sprintf(" byval([%d x i8]) align %d", l.Size, max(l.Align, 8))}
 	var classes [2]string
 	if l.Size > 2*layout.Word || !classify(l, 0, &classes) {

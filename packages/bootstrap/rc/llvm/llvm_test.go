@@ -82,6 +82,16 @@ func TestCFunctionsGetTheirArgumentsWhereSystemVPutsThem(t *testing.T) {
 	}
 }
 
+func TestATypeThatCTakesByAddressIsNotPassedByValue(t *testing.T) {
+	const list = " #[rustc_pass_indirectly_in_non_rustic_abis] struct List([u64; 3]);"
+	for abi, refused := range map[string]bool{"C": true, "Rust": false} {
+		text := compile(t, `extern "`+abi+`" fn f(_: List) {}`+list)
+		if strings.Contains(text, "is not supported in a C signature") != refused {
+			t.Errorf("with the ABI %s, got\n%s", abi, text)
+		}
+	}
+}
+
 func TestTheSameSourceGivesTheSameText(t *testing.T) {
 	const source = `fn f() -> &'static (dyn T + Send + Sync) { for _ in (0..3u8).map(|n| n + 1) {} &"text" }
 		trait T { fn m(&self) {} } impl T for &str {}`

@@ -1,4 +1,18 @@
 // Copying the text of a function into its caller.
+//
+//	fn g(a: u8, b: u8) -> u8 { a - b }    %3 = sub i8 %a1, %a2; ret i8 %3
+//	fn f(x: u8) -> u8 { g(x, 7) }         %2 = call i8 @g(i8 %a1, i8 7); ret i8 %2
+//	f, afterwards                         %2 = sub i8 %a1, 7; ret i8 %2
+//
+// rustc does the like on MIR, in `inline_call` and its `Integrator` (rustc_mir_transform/src/inline.rs). Only the
+// program's meaning must match, not the choice of calls. The text is cut, not parsed, so function.go must keep to
+// these rules, which nothing checks:
+//
+//   - A line is one instruction or label, without indentation, and there are no phi nodes.
+//   - A register is defined above its uses, so a call's result is renamed before it is read.
+//   - `%` and `@` always begin a name, unless they are inside a quoted one. Strings are in symbols of their own.
+//   - The name of a function that rc defines has no parenthesis, and no block is called `back`.
+//   - Exactly the lines that begin with slotPrefix are allocas. They move to the top, and so out of any loop.
 
 package llvm
 

@@ -1,5 +1,6 @@
 // This file finds the branches that can give a block, `if`, `match` or loop its value. If there is only one, rustc's
 // graph assigns the result once, and so promotes it like that branch alone: `&if ready { 1 } else { return }`.
+// rustc counts the assignments in `Collector::visit_local` (rustc_mir_transform/src/promote_consts.rs).
 
 package lower
 

@@ -111,10 +111,19 @@ func (l *Lowerer) interiorMutability(env *solve.Env, t *types.Type) bool {
 
 // mayHave reports whether the value of an expression may have a quality. That is more precise than its type:
 // `None::<Cell<u8>>` has no interior mutability, nor has a constant that is defined as that.
+//
+//	const NONE: Option<Cell<u8>> = { let x = None; x };
+//	let a: &'static Option<Cell<u8>> = &NONE; // Promoted.
+//	let b = &Some(Cell::new(1));              // A temporary, because b can change it.
+//
+// It must match rustc's `qualif_local` (rustc_mir_transform/src/promote_consts.rs), which calls `in_rvalue` and
+// `in_operand` (rustc_const_eval/src/check_consts/qualifs.rs). For the body of a constant, rustc runs the data-flow
+// analysis of resolver.rs there. Here, the union over a body's outcomes and variableMayHave stand for that.
 func (l *Lowerer) mayHave(env *solve.Env, e *thir.Expr, has quality) bool {
 	if e == nil || isPrimitive(e.Type) || isEmptyArray(e.Type) || !has(env, e.Type) {
 		return false
 	}
+	// Some part may have it, which is to say that not all parts lack it.
 	inParts := func() bool { return !allChildren(e, func(part *thir.Expr) bool { return !l.mayHave(env, part, has) }) }
 	inBody := func(def *defs.Def) bool { return l.mayHave(l.solver.Env(items.Root(def)), l.typed(def).Value, has) }
 	switch k := e.Kind.(type) {

@@ -41,14 +41,20 @@ func (d *directory) enter(item *syntax.Item, config *expand.Config) *directory {
 	if slices.Contains(d.open, path) {
 		syntax.Fail(item, "the module in %s contains itself", path)
 	}
-	parseModule(item, syntax.AddFile(path, expand.ReadFile(item, path)), config)
+	p := fileParser(item, syntax.AddFile(path, expand.ReadFile(item, path)), config)
+	parseModule(item, p.InnerAttrs(), p)
 	return &directory{filepath.Dir(path), stem, append(slices.Clip(d.open), path)}
 }
 
-func parseModule(item *syntax.Item, file *syntax.File, config *expand.Config) {
-	p := syntax.NewParser(syntax.Lex(file, config.Edition), item.Span, config)
-	item.Attrs = append(item.Attrs, p.InnerAttrs()...)
+func fileParser(item *syntax.Item, file *syntax.File, config *expand.Config) *syntax.Parser {
+	return syntax.NewParser(syntax.Lex(file, config.Edition), item.Span, config)
+}
+
+// parseModule reads the rest of a file, after its inner attributes. rc runs no macro among those.
+func parseModule(item *syntax.Item, inner syntax.Attrs, p *syntax.Parser) {
+	item.Attrs = append(item.Attrs, inner...)
 	if !item.Attrs.Has("cfg") {
+		expand.RequireInert(inner, nil)
 		item.Kind.(*syntax.ModItem).Items = p.Items()
 	}
 }

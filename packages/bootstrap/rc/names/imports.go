@@ -1,4 +1,15 @@
 // Imports. Each is resolved when a lookup first meets it, separately for each namespace.
+//
+//	use E::*; use b::*; use a::*;
+//	mod a { pub mod b { pub enum E { V } } }
+//
+// The result must be that of rustc's `resolve_imports` (rustc_resolve/src/imports.rs), which tries all imports again
+// until a round decides nothing more. Here, a lookup of V asks for E, that for b, and that for a. An import that is
+// met while it is being resolved gives nothing, and what failed for that reason is tried again in a later epoch.
+//
+// The order could only matter if a name that was found early is hidden later, by an item or import that a macro makes
+// or by a second glob. module.finish starts afresh once a module's macros are expanded, and rustc's `finalize_import`
+// rejects an import that is ambiguous. rc does not look for ambiguity, so it relies on the program being valid.
 
 package names
 
@@ -69,6 +80,8 @@ func (imp *importation) fromRoot() bool {
 	return imp.global || len(imp.path) > 0 && imp.path[0].Edition() == 2015
 }
 
+// try runs one step of an import, unless its result is known or the step is already running. A blocked result stands
+// for rustc's `Undetermined`, as when `single_import_can_define_name` (rustc_resolve/src/ident.rs) holds up a lookup.
 func (r *Resolver) try(imp *importation, a *attempt, resolve func() binding) binding {
 	switch {
 	case a.done:

@@ -16,6 +16,7 @@ type interior struct {
 	visitor   syntax.Visitor
 	at        place
 	inParams  *defs.Def // The function in whose parameter list the walk is.
+	helpers   []string  // The attributes that the derive macros of the innermost item have claimed.
 	postponed []slot
 	isLate    bool // The walk has reached the postponed expressions.
 }
@@ -85,6 +86,8 @@ func (w *interior) items(slots []*slot) []*syntax.Item {
 }
 
 func (w *interior) item(s *slot, item *syntax.Item) {
+	outer := w.helpers
+	w.helpers = s.at.helpers
 	if s.def != nil {
 		w.at.module.crate.add(s.def)
 		if w.at.isMember {
@@ -93,6 +96,8 @@ func (w *interior) item(s *slot, item *syntax.Item) {
 		w.at.owner, w.at.isMember, w.at.foreign, w.at.helpers = s.def, false, nil, nil
 		w.attrValues(item.Attrs)
 	}
+	expand.RequireObeyed(item, s.at.foreign != nil)
+	w.declareFeatures(item.Attrs)
 	switch kind := item.Kind.(type) {
 	case *syntax.ModItem:
 		kind.Items = w.items(s.contents)
@@ -108,6 +113,13 @@ func (w *interior) item(s *slot, item *syntax.Item) {
 	default:
 		w.visitor.Children(item)
 	}
+	w.helpers = outer
+}
+
+// partAttrs takes the attributes of a generic parameter, variant or field.
+func (w *interior) partAttrs(attrs syntax.Attrs) {
+	expand.RequireInert(attrs, w.helpers)
+	w.declareFeatures(attrs)
 }
 
 // attrValues expands the macros in attributes such as `#[link_name = concat!(…)]`.
@@ -156,12 +168,15 @@ func (w *interior) node(node syntax.Node) syntax.Node {
 		w.block(node)
 		return node
 	case *syntax.GenericParam:
+		w.partAttrs(node.Attrs)
 		w.genericParam(node)
 	case *syntax.Variant:
+		w.partAttrs(node.Attrs)
 		w.at.owner = w.defOf[node]
 		w.at.module.crate.add(w.at.owner)
 		adopt(&owner.Children, w.at.owner)
 	case *syntax.Field:
+		w.partAttrs(node.Attrs)
 		w.at.owner = w.field(node)
 	case *syntax.ImplType:
 		if owner == w.inParams { // As in rustc, it comes after any `impl Trait` in its bounds.

@@ -45,7 +45,15 @@ func (r *Resolver) outerScope(m *module, context *syntax.Context) *module {
 	return nil
 }
 
-// lexical searches `macro_rules!` macros, blocks, the module and the preludes, in that order.
+// lexical searches `macro_rules!` macros, blocks, the module and the preludes, in that order. It must agree with
+// rustc's `resolve_ident_in_scope_set` (rustc_resolve/src/ident.rs).
+//
+//	use a::line;
+//	line!();
+//	mod a { define_line!(); }
+//
+// Until `define_line!` is expanded, the import gives nothing. A patient query stops there, as rustc's does, and so
+// does not take the prelude's `line!`. expandAll gives up patience only after a round in which nothing was expanded.
 func (r *Resolver) lexical(m *module, q query) binding {
 	if q.space == macroSpace && m.crate.textual[q.name.Name] {
 		if def := q.macros.find(q.name); q.endsAt(binding{def: def}) {

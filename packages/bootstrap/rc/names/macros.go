@@ -142,6 +142,9 @@ func (c *collector) expandAll() {
 			}
 		}
 		if !progress && !patient {
+			if attr := waiting[0].seekAttr(); attr != nil && attr.Path == missing {
+				expand.FailUnknown(attr)
+			}
 			failUnresolved(missing)
 		}
 		c.calls, patient = waiting, progress

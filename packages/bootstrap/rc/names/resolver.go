@@ -7,6 +7,7 @@
 package names
 
 import (
+	"errors"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -27,6 +28,8 @@ type Resolver struct {
 	blocks     map[*syntax.Block]*module // The blocks that have items.
 	importing  *importation              // The innermost import that is being resolved.
 	epoch      int                       // Counts the events after which a failed import might succeed.
+
+	libraryFeatures map[string]bool // Those that the stability attributes of all crates declare.
 }
 
 // details is what only this package knows about a definition.
@@ -45,6 +48,8 @@ type Source struct {
 	Externs  []Extern
 	// Sysroot returns a crate of the standard library, or nil. Without it, `#![no_core]` is implied.
 	Sysroot func(name string) *defs.Crate
+	// LanguageFeatures lists the unstable features that rustc itself defines.
+	LanguageFeatures func() ([]string, error)
 }
 
 // Extern is a dependency, with the name by which the crate knows it.
@@ -71,13 +76,17 @@ func New() *Resolver {
 	return &Resolver{
 		lang: map[string]*defs.Def{}, traitItems: map[string][]*defs.Def{}, details: []*details{{}},
 		defOf: map[syntax.Node]*defs.Def{}, blocks: map[*syntax.Block]*module{}, epoch: 1,
+		libraryFeatures: map[string]bool{},
 	}
 }
 
 // FromSource loads a text as the crate `test` of edition 2024, without any library.
 func FromSource(text string) (*Resolver, *defs.Crate) {
 	r, file := New(), syntax.AddFile("test.rs", text)
-	return r, r.Load(Source{Name: "test", ID: "test", Root: file, Config: expand.NewConfig(2024, nil)})
+	return r, r.Load(Source{
+		Name: "test", ID: "test", Root: file, Config: expand.NewConfig(2024, nil),
+		LanguageFeatures: func() ([]string, error) { return nil, errors.New("Rust's source is not given") },
+	})
 }
 
 func (r *Resolver) newCrate(source Source, root *syntax.Item) *crate {
@@ -95,7 +104,10 @@ func (r *Resolver) newCrate(source Source, root *syntax.Item) *crate {
 // Load parses and expands a crate. If it fails, the other crates stay usable.
 func (r *Resolver) Load(source Source) *defs.Crate {
 	root := &syntax.Item{Span: syntax.Span{Context: syntax.RootContext(source.Config.Edition)}, Kind: &syntax.ModItem{}}
-	parseModule(root, source.Root, source.Config)
+	p := fileParser(root, source.Root, source.Config)
+	inner := p.InnerAttrs()
+	features := judgeFeatures(inner, source) // A feature's new syntax would stop the parser with a worse message.
+	parseModule(root, inner, p)
 	if name, ok := root.Attrs.Value("crate_name"); ok {
 		source.Name = name
 	}
@@ -111,6 +123,8 @@ func (r *Resolver) Load(source Source) *defs.Crate {
 	slots := r.collect(syntax.Nodes(contents.Items), at, c.root)
 	c.add(c.Root)
 	contents.Items = r.walkInterior(slots)
+	r.declareFeatures(root.Attrs)
+	r.requireDeclared(features)
 	r.publish(c)
 	return c.Crate
 }
@@ -253,9 +267,5 @@ func failUnresolved(node syntax.Node) {
 	if !ok {
 		syntax.Fail(node, "cannot find what this refers to")
 	}
-	var names []string
-	for _, segment := range path.Segments {
-		names = append(names, segment.Name)
-	}
-	syntax.Fail(path, "cannot resolve `%s`", strings.Join(names, "::"))
+	syntax.Fail(path, "cannot resolve `%s`", path.Names())
 }

@@ -153,7 +153,19 @@ func (in *Infer) aliasBounds(goal types.Predicate) (found []types.Predicate) {
 	return found
 }
 
-// prefer picks among several candidates that may hold, in rustc's order.
+// prefer picks among several candidates that may hold. It must match rustc's `winnow_candidates`
+// (rustc_trait_selection/src/traits/select/mod.rs), because the choice binds the goal's variables:
+//
+//	fn f<T: Into<u64>>(x: T) -> u32 { x.into().count_ones() }
+//	fn g<T: Into<u64> + Into<u32>>(x: T) -> u32 { x.into().count_ones() }
+//
+// The goal is `T: Into<?U>`. In f, the where-clause beats core's blanket impl, so ?U is u64. In g, two where-clauses
+// apply, so the type stays unknown and the call is an error. The empty candidate stands for that: its source is
+// ambiguous, and the goal waits until more is known.
+//
+// The order is: for Sized, the built-in rule and then an alias's bound; a where-clause that mentions a parameter; an
+// alias's bound; an object's bound; a built-in rule; an impl. rustc also puts an alias's bound first for the other
+// sizedness traits and for auto traits. Those have no argument but Self, so the choice has no other type to infer.
 func (s *Solver) prefer(goal types.Predicate, candidates []candidate) candidate {
 	var by [fromBuiltin + 1][]candidate
 	for _, c := range candidates {

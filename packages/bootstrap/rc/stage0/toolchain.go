@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"maps"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -32,6 +33,9 @@ type Toolchain struct {
 
 // Libraries returns the directory of the standard library.
 func (t *Toolchain) Libraries() string { return t.path("lib/rustlib", t.Target, "lib") }
+
+// stubs returns the directory of the library that replaces curl, libgit2 and SQLite.
+func (t *Toolchain) stubs() string { return t.path("build/stubs") }
 
 func (t *Toolchain) path(parts ...string) string {
 	return filepath.Join(t.Output, filepath.Join(parts...))
@@ -59,8 +63,10 @@ func (t *Toolchain) BuildCargo(table []*crates.Spec) (int, error) {
 	if std == nil {
 		return 0, fmt.Errorf("%s has no libraries; build std first", t.Libraries())
 	}
-	if err := t.buildStubs(); err != nil {
-		return 0, err
+	command := exec.Command("cargo-stubs", t.stubs())
+	command.Dir, command.Stderr = t.Source, os.Stderr
+	if err := command.Run(); err != nil {
+		return 0, fmt.Errorf("cargo-stubs: %w", err)
 	}
 	return t.each(table, func(crate *crates.Spec, deps []*crates.Spec) error {
 		r := t.compilation(crate, deps, t.path("build"))

@@ -2,7 +2,10 @@
 
 package syntax
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Meta is an entry of an attribute's list: `name`, `name = "value"`, `name(list)`, or a literal as its Value.
 type Meta struct {
@@ -17,6 +20,15 @@ func (a *Attr) Name() string {
 		return ""
 	}
 	return a.Path.Segments[0].Name
+}
+
+// Names returns the path as it is written, without any arguments.
+func (p *Path) Names() string {
+	var names []string
+	for _, segment := range p.Segments {
+		names = append(names, segment.Name)
+	}
+	return strings.Join(names, "::")
 }
 
 // Meta reads the whole attribute as an entry.

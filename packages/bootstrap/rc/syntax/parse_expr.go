@@ -124,7 +124,7 @@ func (p *Parser) optionalExpr(floor precedence, r restrictions) Expr {
 }
 
 func (p *Parser) unary(r restrictions) Expr {
-	p.attrs(false)
+	p.ignore(p.attrs(false))
 	start := p.Token.Span
 	operand := func() Expr { return p.exprAbove(castPrecedence, r&noStruct) }
 	switch {

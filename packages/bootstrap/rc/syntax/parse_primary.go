@@ -128,7 +128,7 @@ func (p *Parser) labelled(start Span, label *Ident) Expr {
 
 func (p *Parser) arms() (arms []*Arm) {
 	p.inside(Braces, func() {
-		for p.InnerAttrs(); !p.AtEnd(); p.Eat(",") {
+		for p.ignore(p.InnerAttrs()); !p.AtEnd(); p.Eat(",") {
 			appendEnabled(p, &arms, p.arm)
 		}
 	})

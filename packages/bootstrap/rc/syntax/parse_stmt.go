@@ -7,7 +7,8 @@ import "slices"
 func (t *Token) beginsBlock() bool { return t.Kind == Braces || t.IsFragment("block") }
 
 func (p *Parser) block() *Block {
-	block, _ := p.blockWithAttrs()
+	block, inner := p.blockWithAttrs()
+	p.ignore(inner)
 	return block
 }
 
@@ -93,6 +94,7 @@ func (p *Parser) endStmt(first *Token, stmt Stmt, inBlock bool) Stmt {
 func (p *Parser) stmtWithoutSemicolon(withAttrs Cursor, attrs Attrs) (stmt Stmt) {
 	switch start := p.Token.Span; {
 	case p.Token.IsFragment("stmt"):
+		p.ignore(attrs)
 		p.inside(Fragment, func() {
 			if stmts := p.Stmts(); len(stmts) > 0 {
 				stmt = stmts[0]

@@ -8,6 +8,8 @@ import "slices"
 type Configuration interface {
 	// Configure expands each `cfg_attr` and removes each `cfg` that holds. Any `cfg` that remains disables the node.
 	Configure(attrs Attrs) Attrs
+	// RequireInert fails for an unknown attribute. It is given those that can be neither macros nor their helpers.
+	RequireInert(attrs Attrs)
 }
 
 // Cursor is a place in a list of tokens. A copy of it can be used to go back.
@@ -279,12 +281,25 @@ func (p *Parser) InnerAttrs() Attrs { return p.attrs(true) }
 
 func (p *Parser) disables(attrs Attrs) bool { return p.config != nil && attrs.Has("cfg") }
 
+// ignore is for the attributes that no later phase looks at.
+func (p *Parser) ignore(attrs Attrs) {
+	if p.config != nil && !p.skim {
+		p.config.RequireInert(attrs)
+	}
+}
+
 // appendEnabled parses attributes and the node after them, and appends that unless they disable it.
 func appendEnabled[T any](p *Parser, list *[]T, parse func(Attrs) T) {
 	start := p.Cursor
 	attrs := p.attrs(false)
 	if !p.disables(attrs) {
-		*list = append(*list, parse(attrs))
+		node := parse(attrs)
+		switch any(node).(type) {
+		case *Item, *Variant, *Field, *GenericParam:
+		default:
+			p.ignore(attrs)
+		}
+		*list = append(*list, node)
 		return
 	}
 	skimming := p.skim

@@ -21,7 +21,8 @@ The steps, in order:
   std      that rustc compiles the standard library from the unpatched SOURCE; OUTPUT/bin/rustc uses both
   cargo    it compiles OUTPUT/bin/cargo from the unpatched SOURCE
 
-An interrupted step continues where it stopped. rc must be beside this program, and GCC and LLVM in the PATH.
+An interrupted step continues where it stopped.
+rc must be beside this program, and GCC, LLVM and cargo-stubs in the PATH.
 
 Options:
 `
