@@ -82,7 +82,7 @@ pub struct Global {
     /// Use images for linux/amd64 or linux/arm64
     #[arg(long, global = true, value_name = "PLATFORM", default_value_t = Platform::NATIVE)]
     pub platform: Platform,
-    /// Print JSON, one value per line (docs/guides/using.md)
+    /// Print JSON, one value per line (docs/reference/json.md)
     #[arg(long, global = true)]
     pub json: bool,
     /// Print no progress or notes, only results, warnings and errors
