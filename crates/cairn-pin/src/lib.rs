@@ -243,7 +243,7 @@ impl<'a> Pinner<'a> {
             let digest = images::resolve_tag(&image.name).map_err(|why| failure.cause(why).hint(hint))?;
             outcome.set(image, &image.name, digest);
         }
-        let warning = format!("{what}; it stays, and nobody vouches for it");
+        let warning = format!("{what}; it is kept, and its signatures are not checked");
         outcome.remark(image.range().start, Remark::Warning(warning));
         Ok(())
     }

@@ -205,11 +205,11 @@ fn bad_root(path: &Path) -> impl Fn(StatementError) -> DirectoryError + '_ {
 
 impl From<&DirectoryError> for Failure {
     fn from(error: &DirectoryError) -> Failure {
-        let failure = Failure::new(Kind::Untrusted, "the trusted files are not used").because(error);
+        let failure = Failure::new(Kind::Untrusted, "the policy in trust/ is not in force").because(error);
         match error {
             DirectoryError::NoRoot => Failure::new(
                 Kind::Untrusted,
-                "nobody vouches for images in this tree yet, so none can be verified",
+                "this tree has no signers yet, so none of its images can be verified",
             )
             .because(error)
             .suggest("policy setup YOUR-NAME")

@@ -15,7 +15,7 @@ use cairn_core::platform::Platform;
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
-/// Build reproducible container images from a 167-byte seed, and check who vouches for them
+/// Build reproducible container images from a 167-byte seed, and check who has signed them
 #[derive(Debug, Parser)]
 #[command(name = "cairn", version, max_term_width = 100)]
 #[command(after_help = "`cairn help COMMAND` explains a command; `cairn help` has examples.")]
@@ -157,7 +157,7 @@ pub enum ExtendedCommand {
   cairn status --as ada
   cairn status openssl      # what a change to it would rebuild")]
     Status(Status),
-    /// Check whether enough people vouch for images (default: all)
+    /// Check whether enough people have signed images (default: all)
     #[command(after_help = "Examples:
   cairn verify python
   cairn verify images.example.org/pallet/python@sha256:DIGEST --root sha256:FINGERPRINT")]
@@ -186,7 +186,7 @@ pub enum ExtendedCommand {
     #[command(after_help = "Example:
   cairn policy show")]
     Policy(PolicyCommand),
-    /// Fetch finished images that others built, if enough people vouch for them
+    /// Fetch finished images that others built, if enough people have signed them
     #[command(after_help = "Examples:
   cairn pull python --from https://images.example.org
   cairn pull images.example.org/pallet/python --root sha256:FINGERPRINT -o - | docker load")]

@@ -35,6 +35,6 @@ mirror() {
     want $built "2 of 3 reproducers" "too few votes: it is built instead" taken "$layout"
     rm -rf "$tree/signatures" && cp -a "$work/all-signatures" "$tree/signatures"
     mv "$tree/trust" "$work/no-trust"
-    want $built "nobody vouches for images" "without people nothing is taken" taken "$layout"
+    want $built "has no signers yet" "without people nothing is taken" taken "$layout"
     mv "$work/no-trust" "$tree/trust"
 }

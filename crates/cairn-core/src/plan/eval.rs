@@ -547,7 +547,11 @@ impl Planner<'_> {
             (None, None) => return Ok(()),
         };
         let expected = format!("{line} in another stage, whose files are copied into this one");
-        Err(self.recipe.error(span, "the history of the image would name a mirror", expected))
+        Err(self.recipe.error(
+            span,
+            "download in an earlier stage, or the image would record your mirror",
+            expected,
+        ))
     }
 }
 

@@ -138,7 +138,9 @@ impl Proposal {
         let majority = root.people.len() as i64 / 2 + 1;
         if root.threshold < majority {
             let remedy = format!("cairn policy propose --threshold {majority}");
-            lines.push(format!("Note: the roots' threshold is not a majority. For one: {remedy}"));
+            lines.push(format!(
+                "Note: the threshold is not a majority of root signers. To raise it: {remedy}"
+            ));
         }
         lines
     }

@@ -170,7 +170,7 @@ impl Package<'_> {
         if self.judge.withdrawal(image).is_some() {
             return vec![need(
                 Duty::Replace,
-                "a fix or removal of what was withdrawn",
+                "a fix for the withdrawn image, or its removal",
                 self.active(Role::Maintainer),
                 1,
             )];
@@ -233,7 +233,7 @@ impl Package<'_> {
         let open = quorum::open(question, &found.signed, trust.rules());
         let mut roots = self.active(Role::Root);
         if open.is_empty() {
-            return need(Duty::Replace, "the digest that the roots settled on", roots, 1);
+            return need(Duty::Replace, "the digest that the root signers chose", roots, 1);
         }
         for signed in &found.signed {
             if let Statement::Settlement(said) = &signed.statement

@@ -31,7 +31,7 @@ pub fn run(workspace: &Workspace, command: &KeyCommand, output: Output) -> Resul
                 &output,
             )?;
             output.note(&format!("{}: added {}", addition.write()?.display(), key.fingerprint));
-            output.note("Next: cairn policy propose, and then enough roots run cairn policy sign");
+            output.note("Next: cairn policy propose, and then enough root signers run cairn policy sign");
             Ok(())
         }
         KeyCommand::Renew { keys, not_after } => {
@@ -54,7 +54,9 @@ fn change(
     let (after, root) = before.amend(edit(Keys::of(&before, &args.person, args.key.as_deref())?)?)?;
     prompt::show_changes(workspace.root()?, &after, &root);
     prompt::show_proposed(&root, output);
-    output.note("Commit trust/. This takes effect when enough roots have run: cairn policy sign --as PERSON");
+    output.note(
+        "Commit trust/. This takes effect when enough root signers have run: cairn policy sign --as PERSON",
+    );
     Ok(())
 }
 

@@ -50,7 +50,7 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
     show_files();
     output.note(&format!(
         "{}: {}, version {version}, licence {}\n\
-         The hash is that of the file as it came: compare it with what upstream signs.\n\
+         This hash is unchecked: compare it with what upstream signs.\n\
          Next: replace the text in <…> in both files, then  cairn build {name} && cairn test {name} && cairn lint {name}",
         archive.url,
         looked.system.name(),

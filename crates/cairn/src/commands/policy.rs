@@ -36,7 +36,7 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
             proposal.propose(&root)?;
             prompt::show_proposed(&root, output);
             output.note(&format!(
-                "Next, {} of the roots, old and new, type: cairn policy sign --as PERSON",
+                "Next, {} of the root signers, both old and new, must run: cairn policy sign --as PERSON",
                 root.threshold
             ));
             Ok(())

@@ -107,7 +107,7 @@ impl Reading<'_> {
     }
 
     fn conclude(&self, read: &str, command: &str, arguments: &str) {
-        self.out.heading(&format!("read? {read}"));
+        self.out.heading(&format!("End of the review: {read}"));
         if let omissions @ 1.. = self.out.omissions.get() {
             let parts = count(omissions, "part");
             self.out.line(&format!("Your signature also covers {parts} marked \"not shown\" above."));
