@@ -223,6 +223,8 @@ def arithmetic(c: File, tree: ir.Operation, operands: list[str]) -> str:
         raise unsupported(f"overflow check of {operator}")
     if operator == "not":
         return f"(!{left})" if structure.is_boolean else f"(({type})({structure.high}UL - {left}))"
+    if operator == "abs" and structure.kind is Kind.MODULAR:
+        return left
     if operator in ("abs", "min", "max"):
         left = c.once(type, left)
         right = f"(-{left})" if operator == "abs" else c.once(type, right)
