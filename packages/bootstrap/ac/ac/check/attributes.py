@@ -36,6 +36,9 @@ def attribute(scope: Scope, tree: syntax.Attribute) -> Meanings:
     if tree.name in ("first", "last", "length", "range_length"):
         return [typed(bound(scope, tree))]
     subtype = subtypes.named(scope, tree.prefix)
+    if subtype is None and tree.arguments:  # `X'Img (2 .. 3)` is a slice of `X'Img`.
+        indexes = [syntax.Association([], each) for each in tree.arguments]
+        return names.apply(scope, syntax.Apply(syntax.Attribute(tree.prefix, tree.name, []), indexes))
     if subtype is None:
         return [typed(of_object(tree.name, expressions.resolve_alone(scope, tree.prefix)))]
     if ARITY.get(tree.name) == len(tree.arguments):
