@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 
 from ac import ir
 from ac.check import aggregates, attributes, choices, loops, names, operators, statements, static, subtypes
@@ -91,14 +92,19 @@ def character(scope: Scope, text: str) -> Meaning:
 
 def allocator(scope: Scope, operand: syntax.Expression) -> Meaning:
     """RM 4.8. The subtype is used on the spot, so its bounds need no constants."""
+    setup: list[ir.Statement] = []
     if isinstance(operand, syntax.Qualified):
         subtype = subtypes.mark(scope, operand.mark)
         value = resolve(scope, operand.operand, subtype)
     else:
         subtype, value = subtypes.definite(subtypes.indication(scope, operand, elaborate=False)), None
+        if subtype.discriminants and ir.has_call(subtype.discriminants):  # `new R (F)` calls F once (RM 4.8(8)).
+            evaluated = [evaluated_once(each) for each in subtype.discriminants]
+            setup = [declaration for declarations, _ in evaluated for declaration in declarations]
+            subtype = replace(subtype, discriminants=[each for _, each in evaluated])
     return contextual(
         lambda type: scope.kind(type) is Kind.ACCESS and type.designated.type is subtype.type,
-        lambda expected: ir.Allocator(expected, subtype, value),
+        lambda expected: sequence(setup, ir.Allocator(expected, subtype, value)),
     )
 
 

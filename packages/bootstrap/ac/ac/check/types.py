@@ -7,7 +7,7 @@ from dataclasses import replace
 from ac import ir
 from ac.check import choices, expressions, representation, static, subprograms, subtypes
 from ac.errors import CompileError, unsupported
-from ac.model import layout, standard
+from ac.model import standard
 from ac.model.entities import (
     INTEGER_KINDS,
     Entity,
@@ -134,8 +134,7 @@ def record(scope: Scope, discriminants: list[syntax.Object], tree: syntax.Record
             assert each.subtype
             representation.aspects(inner, Entity(each.names[0]), each.aspects)
             subtype = subtypes.definite(subtypes.indication(inner, each.subtype, elaborate=False))
-            if not layout.depends_on(subtype, result.discriminants):
-                subtype = subtypes.elaborated(scope, subtype)
+            subtype = subtypes.elaborated(scope, subtype)  # In `String (V .. D)`, V is read now (RM 3.8(18)).
             default = expressions.resolve(inner, each.value, subtype) if each.value else None
             found += [Object(name, subtype, mode, default) for name in each.names]
         result.components |= {each.name: each for each in found}
