@@ -60,6 +60,7 @@ UNSUPPORTED = {
         "package Q is type T is (A); procedure F (X : T) is null; end Q;"
         "package R is type U is new Q.T; private procedure F (X : U) is null; end R;"
     ),
+    "aliased parameter": "procedure F (X : aliased in out Integer) is null;",
     "attribute width": "X : Integer := Integer'Width;",
     "attribute Value of this type": 'X : Float := Float\'Value ("1.0");',
     "image of a real number, a wide character or a composite value": "X : String := Float'Image (1.0);",

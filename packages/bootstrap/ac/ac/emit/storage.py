@@ -87,10 +87,18 @@ def by_reference(parameter: Object) -> bool:
     if type.kind is not Kind.RECORD:
         return False
     # The language allows either way (RM 6.2(11)). A copy is safer, since the actual may be in a table that moves.
-    return type.record.limited or any(
+    return is_inherently_limited(type) or any(
         each.subtype.type.kind is Kind.ARRAY or not layout.is_fixed(each.subtype)
         for each in type.record.components.values()
     )
+
+
+def is_inherently_limited(type: Type) -> bool:
+    """A limited record is never copied, and so neither is anything that contains one (RM 6.2(7-8))."""
+    if type.kind is Kind.RECORD:
+        parts = type.record.components.values()
+        return type.record.limited or any(is_inherently_limited(each.subtype.type) for each in parts)
+    return type.kind is Kind.ARRAY and is_inherently_limited(type.component.type)
 
 
 def is_reference(entity: Object) -> bool:

@@ -77,16 +77,21 @@ def parameters(tokens: Tokens) -> list[syntax.Object]:
     """A formal part or a discriminant part, if there is one."""
     if not tokens.accept("("):
         return []
-    result = [] if tokens.accept("<>") else tokens.separated(";", object_declaration)
+    result = [] if tokens.accept("<>") else tokens.separated(";", parameter)
     tokens.expect(")")
     return result
 
 
-def object_declaration(tokens: Tokens) -> syntax.Object:
+def parameter(tokens: Tokens) -> syntax.Object:
+    return object_declaration(tokens, is_parameter=True)
+
+
+def object_declaration(tokens: Tokens, is_parameter: bool = False) -> syntax.Object:
     """Everything of the form `names : mode subtype := value`, without the semicolon."""
     at, names = tokens.at, tokens.separated(",", Tokens.identifier)
     tokens.expect(":")
-    tokens.accept("aliased")
+    if tokens.accept("aliased") and is_parameter:  # Even a scalar would have to be passed by reference (RM 6.2(3)).
+        raise unsupported("aliased parameter", at)
     mode = " ".join([word for word in ("constant", "in", "out") if tokens.accept(word)])
     subtype = None if tokens.next in (":=", "exception") else indication(tokens)
     value = expression(tokens) if tokens.accept(":=") else None
