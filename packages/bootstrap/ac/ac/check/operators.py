@@ -40,11 +40,25 @@ def visible(scope: Scope, symbol: str) -> list[Entity]:
 
     def is_hidden(function: Entity) -> bool:
         type = replaced_for(scope, function) if isinstance(function, Subprogram) else None
-        if not type or type.package and not scope.encloses(type.package):
+        if not type:
             return False
+        if type.package and not scope.encloses(type.package):
+            return not is_primitive(function) and function not in without_use_type(scope).lookup(symbol)
         return function not in scope.lookup(symbol, with_use=False)
 
     return [each for each in scope.lookup(symbol) if not is_hidden(each)]
+
+
+def is_primitive(function: Entity) -> bool:
+    assert isinstance(function, Subprogram)
+    return any(isinstance(type, Type) and function in type.primitives for type in function.signature)
+
+
+def without_use_type(scope: Scope) -> Scope:
+    """`use type P.T` does not give an operator that P declares for a type of another package (RM 8.4(8))."""
+    view = scope.view()
+    view.used_for_operators = view.used
+    return view
 
 
 def replaced_for(scope: Scope, function: Subprogram) -> Type | None:
