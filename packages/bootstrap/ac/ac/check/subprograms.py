@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from ac import ir
 from ac.check import calls, declarations, expressions, formals, names, representation, statements, static, subtypes
 from ac.check.meanings import Checked
 from ac.errors import CompileError, unsupported
-from ac.model.entities import Object, Subprogram
+from ac.model.entities import Kind, Object, Subprogram
 from ac.model.scopes import Scope
 from ac.model.standard import BOOLEAN, NO_VALUE
 from ac.parse import syntax
@@ -96,6 +98,9 @@ def rename(scope: Scope, subprogram: Subprogram, renamed: syntax.Expression) -> 
         if isinstance(each, Subprogram) and each.signature == subprogram.signature:
             formals.confirm_call(scope, each, parameters)
             subprogram.alias = each
+            for own, original in zip(subprogram.parameters, each.parameters):
+                if own.subtype.type.kind is Kind.ARRAY:  # The bounds are those of the original (RM 8.5.4(7)).
+                    own.subtype = replace(own.subtype, ranges=original.subtype.ranges)
             return
     place = scope.local()
 
