@@ -61,6 +61,11 @@ UNSUPPORTED = {
         "package R is type U is new Q.T; private procedure F (X : U) is null; end R;"
     ),
     "aliased parameter": "procedure F (X : aliased in out Integer) is null;",
+    "attribute Mod of a type that does not fill its objects": "type M is mod 10; N : Integer; X : M := M'Mod (N);",
+    "attribute Succ or Pred of a real type": "X : Float := Float'Succ (1.0);",
+    "membership in an access subtype": (
+        "type A is access Integer; subtype S is not null A; X : A; B : Boolean := X in S;"
+    ),
     "attribute width": "X : Integer := Integer'Width;",
     "attribute Value of this type": 'X : Float := Float\'Value ("1.0");',
     "image of a real number, a wide character or a composite value": "X : String := Float'Image (1.0);",
@@ -163,6 +168,9 @@ VARIATIONS = {
     ],
 }
 UNSUPPORTED_UNITS = {
+    "library-level renaming of part of a function's result": {
+        "p.ads": 'package P is function F return String is ("abc"); S : String renames F (2 .. 3); end P;'
+    },
     "limited with clause": {"p.ads": "limited with Q; package P is end P;"},
     "child of a generic unit": {
         "p.ads": "with G.C; package P is end P;",

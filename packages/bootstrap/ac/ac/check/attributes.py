@@ -123,6 +123,8 @@ def function(scope: Scope, name: str, base: Subtype, arguments: list[syntax.Expr
         number = expressions.resolve_alone(scope, arguments[0], INTEGER_KINDS)
         if name == "mod" and isinstance(number, ir.Literal):
             return ir.Literal(base, number.value % (base.type.structure.high + 1))
+        if name == "mod" and base.type.structure.high + 1 != 2**base.type.structure.bits:
+            raise unsupported("attribute Mod of a type that does not fill its objects")
         return static.convert(number, base)
     if name == "value":
         return ir.Value(base, expressions.resolve(scope, arguments[0], STRING))
@@ -132,6 +134,8 @@ def function(scope: Scope, name: str, base: Subtype, arguments: list[syntax.Expr
     if name == "image":
         return ir.Image(STRING, values[0])
     if name in ("succ", "pred"):
+        if base.type.kind is Kind.FLOAT:
+            raise unsupported("attribute Succ or Pred of a real type")
         return static.operation(base, "+" if name == "succ" else "-", values[0], ir.Literal(base, 1))
     return static.operation(base, name, *values)
 

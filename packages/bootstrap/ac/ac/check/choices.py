@@ -5,7 +5,8 @@ from __future__ import annotations
 from ac import ir
 from ac.check import expressions, operators, static, subtypes
 from ac.check.meanings import UNIVERSAL, Meanings, any_fits, choose, choose_kind, common_types, typed
-from ac.model.entities import SCALAR_KINDS, Intervals, Kind, Object, Subtype
+from ac.errors import unsupported
+from ac.model.entities import ACCESS_KINDS, SCALAR_KINDS, Intervals, Kind, Object, Subtype
 from ac.model.scopes import Scope
 from ac.model.standard import BOOLEAN, TRUE
 from ac.parse import syntax
@@ -42,6 +43,8 @@ def test_any(scope: Scope, operand: ir.Expression, choices: list[syntax.Expressi
 def test(scope: Scope, operand: ir.Expression, choice: syntax.Expression) -> ir.Expression:
     type = operand.subtype.type
     if subtypes.is_range(scope, choice):
+        if type.kind in ACCESS_KINDS:  # The subtype may exclude null (RM 4.5.2(30.2)), which the parser forgets.
+            raise unsupported("membership in an access subtype")
         return belongs(operand, subtypes.discrete(scope, choice, type.base))
     meanings = expressions.interpret(scope, choice)
     is_limited = type.is_limited_private and scope.kind(type) is Kind.PRIVATE

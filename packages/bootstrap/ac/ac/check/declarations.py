@@ -8,7 +8,7 @@ from dataclasses import replace
 from ac import ir
 from ac.check import expressions, generics, library, names, representation, statements, subprograms, subtypes, types
 from ac.check.meanings import choose
-from ac.errors import CompileError, Position, report
+from ac.errors import CompileError, Position, report, unsupported
 from ac.model.entities import NUMERIC_KINDS, ExceptionName, Generic, Kind, Object, Package, Subtype
 from ac.model.scopes import Scope, serials
 from ac.model.standard import UNIVERSAL_INTEGER, UNIVERSAL_REAL
@@ -155,12 +155,22 @@ def rename(scope: Scope, name: str, renamed: ir.Expression) -> Object:
         declared = Object(name, subtype, stands_for=renamed)
         scope.declare(declared)
     elif isinstance(root, ir.Index | ir.Slice | ir.Dereference | ir.Conversion):
+        if scope.prefix is not None and is_temporary(root):  # It would end with the unit's elaboration function.
+            raise unsupported("library-level renaming of part of a function's result")
         declared = Object(name, subtype, renames=renamed)
         scope.define(declared)
         scope.output.append(ir.Declare(declared))
     else:
         declared = declare_object(scope, name, subtype, "constant", renamed)
     return declared
+
+
+def is_temporary(name: ir.Expression) -> bool:
+    """`F (1) (2 .. 3)` is part of a value that has no object of its own. `F (1).all (2 .. 3)` is not."""
+    match name:
+        case ir.Component(record=whole) | ir.Index(array=whole) | ir.Slice(array=whole) | ir.Conversion(operand=whole):
+            return is_temporary(whole)
+    return not isinstance(name, ir.Reference | ir.Dereference | ir.String)
 
 
 def new_package(scope: Scope, name: str) -> Package:
