@@ -66,6 +66,8 @@ UNSUPPORTED = {
     "membership in an access subtype": (
         "type A is access Integer; subtype S is not null A; X : A; B : Boolean := X in S;"
     ),
+    "target name": "X : Integer := 1; procedure F is begin X := @ + 1; end F;",
+    "iterator filter": "B : Boolean := (for all I in 1 .. 2 when I > 1 => True);",
     "attribute width": "X : Integer := Integer'Width;",
     "attribute Value of this type": 'X : Float := Float\'Value ("1.0");',
     "image of a real number, a wide character or a composite value": "X : String := Float'Image (1.0);",

@@ -217,7 +217,10 @@ def iteration(tokens: Tokens) -> syntax.Iteration:
     over_elements = tokens.accept("of")
     if not over_elements:
         tokens.expect("in")
-    return syntax.Iteration(parameter, over_elements, tokens.accept("reverse"), simple_range(tokens))
+    result = syntax.Iteration(parameter, over_elements, tokens.accept("reverse"), simple_range(tokens))
+    if tokens.next == "when":
+        raise unsupported("iterator filter", tokens.at)
+    return result
 
 
 def pragma(tokens: Tokens) -> syntax.Pragma:

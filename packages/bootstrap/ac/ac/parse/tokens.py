@@ -96,6 +96,8 @@ class Tokens:
     def expected(self, what: str) -> CompileError:
         if self.next in ("!", "%") or self.next == ":" and self.peek(-1)[0].isdigit():  # As in 16:FF: (RM J.2).
             return unsupported("replacement character", self.at)
+        if self.next == "@":
+            return unsupported("target name", self.at)
         return CompileError(f"expected {what}, found {self.next}", self.at)
 
     def at_identifier(self) -> bool:
