@@ -55,7 +55,7 @@ def test(scope: Scope, operand: ir.Expression, choice: syntax.Expression) -> ir.
 
 
 def belongs(operand: ir.Expression, subtype: Subtype) -> ir.Expression:
-    """Predicates are tested even though assertions are off (RM 3.2.4(29.1))."""
+    """Predicates are tested even though assertions are off (RM 4.5.2(29-30))."""
     tests: list[ir.Expression] = [TRUE]
     if subtype.type.kind in SCALAR_KINDS:
         tests.append(static.operation(BOOLEAN, ">=", operand, subtype.range.low))

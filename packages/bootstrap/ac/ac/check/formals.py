@@ -1,4 +1,4 @@
-"""Refuses the calls that could go wrong because an instance does not tell a formal type from its actual (RM 12.3(18)).
+"""Refuses the calls that could go wrong because an instance does not tell a formal type from its actual (RM 12.3(14)).
 
 In a generic unit, `Put (X : Formal)` and `Put (X : Integer)` overload each other, and `Formal` has a "+" of its own. In
 an instance for Integer, one would hide the other. So a subtype remembers the formal types that it was named by.

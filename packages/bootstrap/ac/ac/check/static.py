@@ -17,7 +17,7 @@ INFINITY = 2**128
 
 
 def quotient(left: Number, right: Number) -> Number:
-    """Integer division truncates: -7 / 2 is -3 (RM 4.5.5(5))."""
+    """Integer division truncates: -7 / 2 is -3 (RM 4.5.5(5-7))."""
     exact = Fraction(left) / right
     return int(exact) if isinstance(left, int) and isinstance(right, int) else exact
 

@@ -183,7 +183,7 @@ def access_to(c: File, tree: ir.AccessTo) -> str:
 
 
 def equal_components(c: File, subtype: Subtype, left: str, right: str) -> str:
-    """A declared "=" of a record type would have to be called here (RM 4.5.2(15))."""
+    """A declared "=" of a record type would have to be called here (RM 4.5.2(24))."""
     if subtype.type.kind is Kind.RECORD and any(each.name == '"="' for each in subtype.type.primitives):
         raise unsupported("equality of components whose record type declares its own")
     return equal(c, subtype, left, right)

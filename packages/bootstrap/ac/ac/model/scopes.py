@@ -175,7 +175,7 @@ class Scope:
         return found + [unit for parent, unit in units if parent is self.owner] if units else found
 
     def with_use_visible(self, name: str, direct: list[Entity]) -> list[Entity]:
-        """A use clause never hides anything: `use P` adds P.F only if no homograph of it is in scope (RM 8.4(9))."""
+        """A use clause never hides anything: `use P` adds P.F only if no homograph of it is in scope (RM 8.4(10))."""
         used = self.used_for_operators if name[0] == '"' else self.used
         candidates = [unit for parent, unit in self.withed.get(name, ()) if parent in used]
         for package, entities in exported.get(name, {}).items():
