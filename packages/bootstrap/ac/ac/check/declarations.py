@@ -110,6 +110,7 @@ def number(scope: Scope, name: str, tree: syntax.Expression) -> Object:
 
 
 def declare_object(scope: Scope, name: str, subtype: Subtype, mode: str, initial: ir.Expression | None) -> Object:
+    """RM 3.3.1. A static constant also stands for its value: after `N : constant T := 2`, `N + 1` is the literal 3."""
     if initial and subtype.type.kind is Kind.ARRAY and not subtype.ranges:
         subtype = replace(subtype, ranges=static_bounds(initial))
     elif mode != "constant":

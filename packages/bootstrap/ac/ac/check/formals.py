@@ -25,7 +25,13 @@ def is_actual(scope: Scope, type: Type | None) -> bool:
 
 
 def confirm_call(scope: Scope, called: Subprogram, arguments: list[ir.Expression]) -> None:
-    """An operator is confirmed by an operand that is named through the same formal type as its parameter."""
+    """Refuses a call if the generic unit could have meant another subprogram.
+
+    That is so if a homograph differs from it only in the formal types that name its profile, or if it replaces a
+    predefined operator of an actual type. Such an operator is confirmed by an operand that is named through the same
+    formal type as its parameter. With `">"` as the actual for a formal `"<" (A, B : T)`, and Integer for T, `X < Y` is
+    accepted if X is declared as a T, and refused if X and Y are declared as Integer.
+    """
 
     def profile(subprogram: Subprogram) -> list[frozenset[Subtype]]:
         subtypes = [*(each.subtype for each in subprogram.parameters), subprogram.result or NO_VALUE]

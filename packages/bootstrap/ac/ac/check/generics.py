@@ -45,6 +45,11 @@ def template(scope: Scope, tree: syntax.Expression) -> Generic:
 def package_instance(
     scope: Scope, tree: syntax.Instance, generic: Generic, unit: syntax.Package, around: Scope
 ) -> None:
+    """The formals and the specification are checked now, and the body later.
+
+    In `package I is new G (N)`, N is looked up in `scope`. The names in G's text are looked up from `around`, so a
+    declaration beside I cannot capture them (RM 12.3(14)).
+    """
     package = Package(declarations.simple(tree.name))
     around.declare(package, generic.name)
     package.scope = declarations.continue_in(scope, around.nested(package), package.name)

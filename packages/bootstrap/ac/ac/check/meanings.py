@@ -52,7 +52,10 @@ def contextual(accepts: Callable[[Type], bool], build: Callable[[Subtype], ir.Ex
 
 
 def fits(scope: Scope, meaning: Meaning, expected: Type) -> bool:
-    """RM 8.6(20-25)."""
+    """Whether a meaning can have the expected type (RM 8.6(20-25)).
+
+    `1` fits any integer type, `null` any access type, and an `access T` parameter any named access type for T.
+    """
     actual = meaning.type
     if actual is expected:
         return True

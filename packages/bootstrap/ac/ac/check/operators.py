@@ -105,6 +105,7 @@ def operator_call(scope: Scope, operator: str, arguments: calls.Arguments, decla
 
 
 def operand_types(scope: Scope, operator: str, operands: list[Meanings]) -> list[Type]:
+    """The types whose predefined operator could be meant: X's for `X + 1`, and universal_integer for `1 + 1`."""
     if operator == "**":
         operands = operands[:1] if any_fits(scope, operands[1], INTEGER.type) else []
     types = common_types(scope, operands)

@@ -44,6 +44,7 @@ def declaration(scope: Scope, tree: syntax.Subprogram) -> None:
 
 
 def completed_by(scope: Scope, body: Subprogram) -> Subprogram | None:
+    """The earlier declaration that a body completes (RM 6.3(4)). An inherited subprogram is overridden instead."""
     for each in scope.declared_here(body.name):
         if isinstance(each, Subprogram) and each.signature == body.signature and not (each.completed or each.alias):
             return each

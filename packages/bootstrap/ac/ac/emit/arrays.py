@@ -119,6 +119,7 @@ def from_heap(c: File, reference: str, subtype: Subtype) -> View:
 
 
 def view(c: File, value: ir.Expression) -> View:
+    """That of a name, such as `S (2 .. 3)`, is of the object itself. `S & "x"` is first built in a temporary."""
     subtype = value.subtype
     match value:
         case ir.Reference(object=entity):

@@ -36,6 +36,7 @@ def call(c: File, tree: ir.Call) -> str:
 
 
 def argument(c: File, tree: ir.Call, parameter: Object, actual: ir.Expression, copy_back: list[str]) -> str:
+    """The C argument. For an elementary `out` or `in out` parameter, adds the assignment that follows the call."""
     subtype, is_c = parameter.subtype, tree.subprogram.convention == "c"
     if is_c:
         layout.expose_target(actual)

@@ -103,6 +103,7 @@ def from_heap(c: File, pointer: str, subtype: Subtype) -> str:
 
 
 def member(c: File, record: Record, place: str, component: Object) -> str:
+    """A component of the record at a place. `N : Integer` is `place.n_`; `S : String (1 .. D)` follows the struct."""
     if layout.is_fixed(component.subtype):
         return f"{place}.{component.name}_"
     pointer = f"((char *)&{place} + {offset(c, record, stored(record, place), component)})"

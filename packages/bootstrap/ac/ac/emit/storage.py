@@ -50,6 +50,7 @@ def is_fat(subtype: Subtype) -> bool:
 
 
 def bound_type(array: Type) -> str:
+    """The C type in which an `ac_fat` keeps the bounds of every dimension."""
     structures = [each.type.structure for each in array.structure.indexes]
     return "i32" if all(each.high < 2**31 for each in structures) else "i64"
 
