@@ -55,20 +55,23 @@ mod tests {
         std::fs::read_to_string(tree().join(package).join("Containerfile")).expect("a definition")
     }
 
+    /// The image and the paths of each `COPY --from`.
+    fn copies(definition: &str) -> impl Iterator<Item = (&str, &str)> {
+        definition.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(' '))
+    }
+
     fn copied_into(pallet: &str) -> Vec<String> {
         let text = definition(pallet);
-        let copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(' '));
         // Yarn and Corepack are whole without their links in /usr/bin.
-        let copies = copies.filter(|(_, paths)| paths.starts_with(". ") || paths.starts_with("/usr/share "));
+        let whole =
+            copies(&text).filter(|(_, paths)| paths.starts_with(". ") || paths.starts_with("/usr/share "));
         let inside =
             |name: &str| if name.starts_with("pallet/") { copied_into(name) } else { vec![name.to_owned()] };
-        copies.flat_map(|(name, _)| inside(name)).collect()
+        whole.flat_map(|(name, _)| inside(name)).collect()
     }
 
     fn has_openssl(pallet: &str) -> bool {
-        let text = definition(pallet);
-        let mut copies = text.lines().filter_map(|line| line.strip_prefix("COPY --from=")?.split_once(' '));
-        copies.any(|(name, paths)| match name {
+        copies(&definition(pallet)).any(|(name, paths)| match name {
             "core/openssl" => paths == ". /" || paths.starts_with("/usr/bin/openssl "),
             _ => name.starts_with("pallet/") && paths == ". /" && has_openssl(name),
         })
