@@ -1,7 +1,7 @@
 //! Process 1 of the sandbox: builds it, starts the command, answers for it, reaps, and
 //! takes everything down by ending.
 //!
-//! A copy of the caller, so nothing here may allocate, lock or panic.
+//! A copy of the caller, so nothing here may allocate, free, lock or panic.
 
 use std::os::fd::{AsFd, AsRawFd, OwnedFd, RawFd};
 
@@ -133,13 +133,14 @@ fn start(plan: &mut Plan, proc: OwnedFd, first: OwnedFd) -> Result<(), StepError
     let (go_out, go) = pipe_with(PipeFlags::CLOEXEC).at(Step::Start)?;
     let (ready, ready_in) =
         socketpair(AddressFamily::UNIX, SocketType::SEQPACKET, SocketFlags::CLOEXEC, None).at(Step::Start)?;
-    let [mut stack, mut trial_stack] = std::mem::take(&mut plan.stacks);
+    // Freeing them would take the allocator's lock, which another thread may have held at the fork.
+    let [stack, trial_stack] = std::mem::take(&mut plan.stacks).map(Vec::leak);
     let (go_number, ready_number) = (go_out.as_raw_fd(), ready_in.as_raw_fd());
     let handover = Handover { plan, go: go_number, ready: ready_number, start: first.as_raw_fd() };
     let argument = (&raw const handover).cast_mut().cast();
     // SAFETY: stack and handover live until `watch` has seen the command end, and
     // `command::enter` keeps to the rules of this file.
-    let pid = unsafe { sys::start(command::enter, &mut stack, argument, plan.rootless) }.at(Step::Start)?;
+    let pid = unsafe { sys::start(command::enter, stack, argument, plan.rootless) }.at(Step::Start)?;
     drop((go_out, ready_in, first));
     if plan.rootless {
         map_users(plan, &proc, pid).at(Step::CommandMap)?;
@@ -151,8 +152,7 @@ fn start(plan: &mut Plan, proc: OwnedFd, first: OwnedFd) -> Result<(), StepError
     set_dumpable_behavior(DumpableBehavior::NotDumpable).at(Step::Start)?;
     rustix::io::write(&go, b"g").at(Step::Start)?;
     let watch = Watch { plan, proc, signals, ready, command: pid };
-    watch.until_all_ended(&mut trial_stack);
-    std::mem::forget(stack);
+    watch.until_all_ended(trial_stack);
     Ok(())
 }
 

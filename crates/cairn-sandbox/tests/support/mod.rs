@@ -2,6 +2,8 @@
 
 #![allow(dead_code, clippy::unwrap_used)]
 
+mod allocator;
+
 use std::fs::{self, File, Permissions};
 use std::io::{Read, Seek};
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
@@ -113,6 +115,7 @@ impl Rig {
         let mut log = self.request.log.as_ref().unwrap();
         log.rewind().unwrap();
         log.read_to_string(&mut text).unwrap();
+        assert!(!text.contains(allocator::COMPLAINT), "this can hang a build with several jobs: {text}");
         let left: Vec<_> = fs::read_dir(&self.request.work).unwrap().collect();
         assert!(left.is_empty(), "left in work: {left:?}");
         Ran { outcome, log: text }
