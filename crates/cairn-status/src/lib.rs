@@ -70,6 +70,7 @@ pub fn overview(workspace: &Workspace, options: &StatusOptions<'_>) -> Result<Ov
     let me = add_agenda(workspace, &mut overview, &gate, options.person)?;
     let me = me.as_deref();
     overview.agenda.tasks.extend(pins::tasks(workspace, &gate)?);
+    overview.notes.extend(pins::notes(&gate));
     let publishing = sites.compare(workspace, &gate, &mut overview)?;
     overview.agenda.tasks.sort_by_key(|task| task.duty);
     overview.next = next(workspace, Some(&gate), &overview.agenda, me)?;

@@ -1,4 +1,4 @@
-//! Pinned images that their publishers no longer stand behind.
+//! Pinned images that their publishers do not stand behind.
 
 use crate::agenda::{Duty, Task, cairn};
 use cairn_client::publishers::{Download, Publishers};
@@ -10,6 +10,7 @@ use cairn_trust::pins::{self, Pin};
 use cairn_trust::verdict::Status;
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::SiteOptions;
+use std::collections::BTreeSet;
 
 pub fn tasks(workspace: &Workspace, gate: &Gate) -> Result<Vec<Task>> {
     let (mut tasks, unvouched) = (Vec::new(), &workspace.settings()?.unvouched);
@@ -34,6 +35,24 @@ pub fn tasks(workspace: &Workspace, gate: &Gate) -> Result<Vec<Task>> {
         }
     }
     Ok(tasks)
+}
+
+/// Pins that lack signatures. The user may have accepted them, but no signature of this team makes up for that.
+pub fn notes(gate: &Gate) -> Vec<String> {
+    let mut notes = BTreeSet::new();
+    for subject in gate.platforms().flat_map(Gate::subjects) {
+        let name = &subject.name;
+        for pin in gate.on(subject.platform).pins(name) {
+            if let status @ (Status::Unsigned | Status::Unvouched) = pin.verdict().status() {
+                notes.insert(format!(
+                    "{name} cannot be trusted until the publisher of the {} {} has signed that image.",
+                    status.name(),
+                    pin.name()
+                ));
+            }
+        }
+    }
+    notes.into_iter().collect()
 }
 
 /// By the signatures that the gate has just downloaded.

@@ -33,6 +33,20 @@ class OwnTree(ApplicationTest):
         self.assertTrue((self.files() / "zlib").exists())
         self.assertEqual(self.planned(), [])
 
+    def test_status_says_why_a_signed_application_on_an_unsigned_base_is_not_trusted(self) -> None:
+        self.cairn("pin", "--unvouched")
+        team = ["--people=2", "--organisation=a", "--repository=apps.example", "--yes"]
+        for who in "ada", "bob":
+            self.call("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", self.root / who)
+        for who in "ada", "bob", "ada":
+            self.cairn("policy", "setup", who, *team, "--ssh", self.root / f"{who}.pub")
+        self.cairn("build", "--update", ".")
+        for who, opinion in ("ada", "--propose"), ("bob", "--review"):
+            self.cairn("review", "--as", who)
+            self.cairn("sign", "--as", who, "--ssh-key", self.root / who, opinion, "--vote", "--snapshot")
+        self.cairn("verify", status=4)
+        self.assertRegex(self.cairn("status"), r"app/main cannot be trusted until .* unsigned \S*pallet/go")
+
     def test_compose_builds_what_it_reads(self) -> None:
         self.cairn("compose", "--unvouched", "-o", "Dockerfile.new", "golang", "localhost/core/zlib:1.2.3")
         self.assertIn("localhost/pallet/go:1.2.3@", self.read("Dockerfile.new"))
