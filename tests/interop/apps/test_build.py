@@ -14,6 +14,15 @@ RANDOM = "head -c 9 /dev/urandom | md5sum"
 
 
 class Build(ApplicationTest):
+    def test_the_hint_of_log_helps_in_a_copy_of_a_built_application(self) -> None:
+        self.with_shell("RUN echo $((6 * 7))")
+        self.cairn("build", ".")
+        self.dir = self.dir.rename(self.root / "copy")
+        self.cairn("build", ".")
+        hint = self.cairn("log", ".", status=1).splitlines()[-1]
+        self.cairn(*hint.partition("cairn ")[2].split())
+        self.assertIn("42", self.cairn("log", "."))
+
     def test_dockers_options_choose_the_file_stage_and_arguments(self) -> None:
         self.write("test/a", "a")
         self.write("packages/web/b", "b")

@@ -103,8 +103,16 @@ fn none(name: &Name, tree: Option<&Tree>) -> Failure {
         let lines = package.recipe.stages.iter().flat_map(|stage| &stage.instructions);
         lines.into_iter().any(|line| matches!(line.kind, Kind::Run(_)))
     };
-    if tree.and_then(|tree| tree.packages.get(name)).is_some_and(|package| !runs(package)) {
+    let package = tree.and_then(|tree| tree.packages.get(name));
+    if package.is_some_and(|package| !runs(package)) {
         return Failure::failed(format!("{name} has no logs: it has no RUN line that could print something"));
+    }
+    // An application's logs are kept by directory, but its image is shared with every copy of it.
+    if package.is_some_and(|package| package.application.is_some()) {
+        return Failure::failed(format!(
+            "{name} has no logs: none of its RUN lines has run in this directory"
+        ))
+        .suggest(format!("build --rebuild {name}"));
     }
     Failure::failed(format!("{name} has no logs: none of its RUN lines has run on this machine"))
         .suggest(format!("build {name}"))
