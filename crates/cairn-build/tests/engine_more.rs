@@ -7,7 +7,7 @@ use std::fs::{self, File, Permissions};
 use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Stdio};
 
-use cairn_build::{Options, Streams};
+use cairn_build::{Engine, Options, Streams};
 use cairn_core::tree::Name;
 use cairn_sandbox::Status;
 use common::Area;
@@ -43,6 +43,23 @@ fn packages_built_at_once_give_the_images_that_they_give_one_by_one() {
     let one_by_one = images(1);
     assert_eq!(one_by_one.len(), 9);
     assert_eq!(images(4), one_by_one);
+}
+
+#[test]
+fn a_stand_in_does_not_change_the_estimates_of_the_package_that_it_replaces() {
+    let area = Area::new();
+    let name: Name = "core/compiler".parse().expect("a good name");
+    area.package("core/compiler", "TOOL\nRUN [\"/tool\", \"write\", \"/out\", \"1\"]");
+    area.image("core/compiler");
+    let estimates = |engine: &Engine| (engine.sizes(&name), engine.estimate(name.as_str()));
+    let before = estimates(&area.engine().0);
+    assert!(before.0.is_some() && before.1.is_some());
+
+    area.package("core/compiler", "TOOL\nCOPY tool /copy\nRUN [\"/tool\", \"write\", \"/out\", \"2\"]");
+    let (mut engine, _) = area.engine();
+    engine.replaced.insert(name.clone());
+    engine.build(std::slice::from_ref(&name)).unwrap_or_else(|error| panic!("{error}"));
+    assert_eq!(estimates(&engine), before);
 }
 
 #[test]

@@ -45,7 +45,7 @@ impl Package<'_> {
                 }
                 let (layers, times) = (files?.layers, build.take_times());
                 self.remember_times(&times)?;
-                if let Some(sizes) = build.sizes {
+                if let Some(sizes) = build.sizes.filter(|_| self.engine.is_measured(self.name)) {
                     self.remember_sizes(Sizes {
                         image: layers.iter().map(|layer| layer.size).sum(),
                         ..sizes

@@ -84,6 +84,11 @@ impl Engine {
         Sizes::parse(std::str::from_utf8(&bytes).ok()?.split(' '), 1)
     }
 
+    /// Estimates are kept by name, and a stand-in has the name of a package that may take far more.
+    pub(super) fn is_measured(&self, name: &Name) -> bool {
+        !self.replaced.contains(name)
+    }
+
     pub(super) fn sizes_key(&self, name: &Name) -> Digest {
         let mut key = Key::new("sizes");
         key.text(name.as_str()).platform(self.tree.platform);

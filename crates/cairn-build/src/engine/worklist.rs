@@ -262,7 +262,7 @@ impl Engine {
             steps: built.steps,
             cached: built.cached,
         });
-        if !built.cached {
+        if !built.cached && self.is_measured(&built.record.name) {
             self.remember(built.record.name.as_str(), built.steps);
         }
     }
