@@ -7,7 +7,7 @@ use super::{is_in, package_names};
 pub const CROSS: &str = "pallet/cross-aarch64";
 
 /// Pallets that run as user 1000 in /home/user.
-const UNPRIVILEGED: &str = "arm-none-eabi base clang clojure cobol elixir erlang gcc go java jre lua node \
+const UNPRIVILEGED: &str = "ada arm-none-eabi base clang clojure cobol elixir erlang gcc go java jre lua node \
     perl php python ruby rust static";
 
 /// The language or server of a pallet: `java` for `pallet/java-21`.
