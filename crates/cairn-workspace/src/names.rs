@@ -217,6 +217,11 @@ pub fn find(tree: &Tree, text: &str) -> Result<Name> {
     }
 }
 
+/// Whether a word is a package's own name, and not only that of the official image that the package replaces.
+pub(crate) fn is_own_name(tree: &Tree, text: &str) -> bool {
+    find(tree, text).is_ok_and(|name| name.base() == text || translate(&OFFICIAL, text).is_none())
+}
+
 /// The one of these packages that a whole, flat, short or official name means.
 pub fn among<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
     let text = text.strip_prefix(LOCAL).unwrap_or(text);
@@ -354,6 +359,13 @@ mod tests {
             find(&tree, "mysql").expect_err("another server").hints,
             ["did you mean pallet/mariadb?".into()]
         );
+    }
+
+    #[test]
+    fn an_official_name_does_not_hide_an_application_in_a_directory_of_that_name() {
+        let tree = tree(&["pallet/base", "pallet/go", "core/busybox", "user/maven"]);
+        let is_own = ["alpine", "golang", "busybox", "maven", "go"].map(|word| is_own_name(&tree, word));
+        assert_eq!(is_own, [false, false, true, true, true]);
     }
 
     #[test]

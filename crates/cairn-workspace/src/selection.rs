@@ -72,7 +72,7 @@ pub(crate) fn select(tree: &Workspace, operands: Operands) -> Result<Option<Appl
     Ok(Some(Application { dir, name, overrides, contexts, spellings }))
 }
 
-/// The application that a word names. A package's name or directory still means the package.
+/// The application that a word names. A package's own name or directory still means the package.
 fn named_directory(tree: &Workspace, word: &str, needs_dockerfile: bool) -> Option<PathBuf> {
     let dir = Path::new(word).canonicalize().ok().filter(|dir| dir.is_dir())?;
     let is_path = word.starts_with(['.', '/']);
@@ -84,7 +84,7 @@ fn named_directory(tree: &Workspace, word: &str, needs_dockerfile: bool) -> Opti
         None if is_path => false,
         // Monorepos have `packages/GROUP/NAME` too, so a path must lead to a definition that can be read.
         Some(_) if is_path => tree.lookup().is_ok_and(|lookup| lookup.find(word).is_ok()),
-        _ => tree.tree().is_ok_and(|tree| names::find(tree, word).is_ok()),
+        _ => tree.tree().is_ok_and(|tree| names::is_own_name(tree, word)),
     };
     if is_package { None } else { Some(dir) }
 }
