@@ -9,8 +9,8 @@ use cairn_trust::people::{Person, Role};
 use cairn_trust::statement::{Root, Statement};
 use std::collections::{BTreeMap, BTreeSet};
 
-const LOST_KEY: &str = "Warning: every root must sign each change, so one lost key is final: the team would have to \
-                        start over with a new fingerprint. Add another person, or a spare key for each.";
+const LOST_KEY: &str = "Warning: every root signer must sign each change, so one lost key is final: the team would \
+                        have to start over with a new fingerprint. Add another person, or a spare key for each.";
 
 /// Finds an earlier version of a file of the tree by its path and hash.
 pub(super) type Earlier<'a> = &'a dyn Fn(&str, Digest) -> Option<Vec<u8>>;
