@@ -102,6 +102,9 @@ impl Pinned {
         if (original.software == "base" || downloads) && had_glibc {
             warn(format!("{package} has musl: programs that were linked with glibc will not run"));
         }
+        if is_in("java jre", &original.software) && had_glibc {
+            warn(format!("{package} has musl: update any jar whose native library is only for glibc"));
+        }
         remarks
     }
 }
