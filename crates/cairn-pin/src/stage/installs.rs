@@ -11,7 +11,8 @@ use crate::shell::{Command, Token};
 use crate::{is_in, pallets};
 
 /// Packages whose replacement lacks something in particular.
-const DIFFERENCES: [(&str, &str); 6] = [
+const DIFFERENCES: [(&str, &str); 7] = [
+    ("nginx nginx-light", "its conf.d/default.conf takes port 80, and its workers must reach /tmp"),
     ("cronie dcron", "its crond reads /etc/crontabs, and not /etc/cron.d"),
     ("libgomp libgomp1", "that is the whole compiler; to ship less, copy only /usr/lib/libgomp.so* from it"),
     ("dumb-init", "it answers to the old name, but lacks --rewrite and --single-child"),
