@@ -19,7 +19,7 @@ pub fn software(pallet: &Name) -> &str {
 }
 
 pub fn is_for_building(pallet: &Name) -> bool {
-    pallet.base().ends_with("-dev") || matches!(pallet.as_str(), "pallet/r" | CROSS)
+    pallet.base().ends_with("-dev") || pallet.base().starts_with("cross-") || pallet.base() == "r"
 }
 
 pub fn is_unprivileged(pallet: &Name) -> bool {
