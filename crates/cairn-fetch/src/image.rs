@@ -4,6 +4,7 @@ pub mod evidence;
 pub mod registry;
 
 use crate::fetch::{self, AttemptError, Progress};
+use crate::skopeo;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, MAX_DOCUMENT};
@@ -24,13 +25,21 @@ pub fn pull(store: &Store, places: &[String], manifest: &Digest, output: &dyn Re
         match from(store, place, manifest, output) {
             Ok(bytes) => return Ok(bytes),
             Err(problem) => {
-                output.note(&format!("{place}: {problem}"));
+                // One address is tried as a site and under several names, so most places lack the image.
+                if !is_absent(&problem, manifest) {
+                    output.note(&format!("{place}: {problem}"));
+                }
                 problems.push(format!("{place}: {problem}"));
             }
         }
     }
     let failure = Failure::failed(format!("{manifest} could not be pulled"));
     Err(problems.into_iter().fold(failure, Failure::cause))
+}
+
+/// Whether a place's `problem` is only that it does not have the image.
+fn is_absent(problem: &str, manifest: &Digest) -> bool {
+    skopeo::is_absent(problem) || problem.contains(&format!("{}.gz: 404", manifest.hex()))
 }
 
 /// A small file of a published directory, or of its address.
@@ -136,4 +145,19 @@ fn decompress(store: &Store, part: &Path, digest: &Digest, limit: u64) -> io::Re
     io::copy(&mut GzDecoder::new(compressed).take(limit + 1), &mut writer)?;
     writer.commit(Some(*digest)).map_err(io::Error::other)?;
     Ok(bytes)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_broken_mirror_is_reported_but_not_one_that_lacks_the_image() {
+        let (manifest, layer) = (Digest::of(b"manifest"), Digest::of(b"layer"));
+        let answer = |blob: &Digest, status| format!("https://a.example/blobs/sha256/{}.gz: {status}", blob.hex());
+        assert!(is_absent(&answer(&manifest, "404 Not Found"), &manifest));
+        assert!(is_absent("reading manifest sha256:0 in a.example/b: manifest unknown", &manifest));
+        assert!(!is_absent(&answer(&manifest, "503 Service Unavailable"), &manifest));
+        assert!(!is_absent(&answer(&layer, "404 Not Found"), &manifest));
+    }
 }

@@ -12,6 +12,9 @@ pub struct Skopeo {
 
 const COPY: [&str; 3] = ["copy", "--quiet", "--preserve-digests"];
 
+/// How skopeo says that a tag or a repository does not exist.
+const ABSENT: [&str; 4] = ["manifest unknown", "name unknown", "not found", "statuscode: 404"];
+
 impl Skopeo {
     /// The manifest or index of an image.
     pub fn manifest(self, image: &str) -> Result<Vec<u8>, Error> {
@@ -57,11 +60,47 @@ impl Skopeo {
 /// Why skopeo failed. It says that in its last line.
 pub fn reason(error: &Error) -> String {
     match error {
-        Error::Exit { stderr, .. } => stderr.lines().last().unwrap_or("skopeo gave no reason").to_owned(),
+        Error::Exit { stderr, .. } => message(stderr.lines().last().unwrap_or("skopeo gave no reason")),
         Error::Start { .. } => error.to_string(),
     }
 }
 
+/// Whether skopeo's [`reason`] is that the registry lacks the image.
+pub fn is_absent(reason: &str) -> bool {
+    let reason = reason.to_lowercase();
+    reason.contains("reading manifest") && ABSENT.iter().any(|words| reason.contains(words))
+}
+
+/// The message in a line of skopeo's log: `time="…" level=fatal msg="…"`.
+fn message(line: &str) -> String {
+    let quoted = line.split_once(" level=fatal msg=\"").and_then(|(_, rest)| rest.trim_end().strip_suffix('"'));
+    quoted.map_or_else(|| line.to_owned(), |text| text.replace("\\\"", "\""))
+}
+
 fn remote(image: &str) -> String {
     format!("docker://{image}")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_outage_is_not_taken_for_an_empty_tag_whose_other_platforms_may_be_dropped() {
+        for (said, absent) in [
+            ("reading manifest 1 in a: manifest unknown", true),
+            ("reading manifest 1 in a: StatusCode: 404", true),
+            ("reading manifest 1 in a: StatusCode: 503", false),
+            ("pinging a: host not found", false),
+        ] {
+            assert_eq!(is_absent(said), absent, "{said}");
+        }
+    }
+
+    #[test]
+    fn a_reason_is_not_buried_in_the_fields_of_a_log() {
+        let logged = r#"time="2027-01-05T18:07:47Z" level=fatal msg="Get \"https://a.example/v2/\": EOF""#;
+        assert_eq!(message(logged), r#"Get "https://a.example/v2/": EOF"#);
+        assert_eq!(message("Segmentation fault"), "Segmentation fault");
+    }
 }

@@ -14,7 +14,7 @@ use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
 use cairn_fetch::image::evidence::only_layer;
 use cairn_fetch::program;
-use cairn_fetch::skopeo::{self, Skopeo};
+use cairn_fetch::skopeo::{self, Skopeo, is_absent};
 use cairn_trust::bundle::Bundle;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
@@ -22,9 +22,6 @@ use cairn_trust::{collect, destination};
 use std::path::Path;
 use std::sync::Arc;
 use std::{fs, io};
-
-/// How skopeo says that a tag or a repository does not exist.
-const ABSENT: [&str; 4] = ["manifest unknown", "name unknown", "not found", "statuscode: 404"];
 
 const EVIDENCE: &str = "cairn-evidence:latest";
 
@@ -179,26 +176,4 @@ fn is_denied(said: &str) -> bool {
     ["unauthorized", "denied", "authentication", "forbidden", "statuscode: 403"]
         .iter()
         .any(|word| said.to_lowercase().contains(word))
-}
-
-fn is_absent(said: &str) -> bool {
-    let error = said.to_lowercase();
-    error.contains("reading manifest") && ABSENT.iter().any(|words| error.contains(words))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_outage_is_not_taken_for_an_empty_tag_whose_other_platforms_may_be_dropped() {
-        for (said, absent) in [
-            ("reading manifest 1 in a: manifest unknown", true),
-            ("reading manifest 1 in a: StatusCode: 404", true),
-            ("reading manifest 1 in a: StatusCode: 503", false),
-            ("pinging a: host not found", false),
-        ] {
-            assert_eq!(is_absent(said), absent, "{said}");
-        }
-    }
 }
