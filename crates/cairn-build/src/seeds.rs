@@ -179,24 +179,16 @@ pub fn sum(found: &[Opaque]) -> String {
     let seeds = found.iter().filter(|opaque| opaque.is_seed()).count();
     let compilers = found.iter().filter(|opaque| opaque.compiler).count();
     let others = found.len() - seeds - compilers;
-    let verb = if others == 1 { "reaches" } else { "reach" };
+    let other_files = count(others, "other binary file");
     match (seeds, others) {
         _ if compilers > 0 => format!(
-            "Not built from the seed alone: it rests on {} that nobody can read. {} {verb} the image.",
-            count(compilers, "starting compiler"),
-            count(others, "other unreadable file")
+            "Not built from the seed alone: it rests on {} that nobody can read. {other_files} went into it.",
+            count(compilers, "starting compiler")
         ),
         (0, 0) => "Built from text alone.".to_owned(),
-        (0, _) => {
-            format!("Not built from cairn's seed: {} {verb} the image.", count(others, "unreadable file"))
-        }
-        (_, 0) => "Built from the 167-byte seed; no other unreadable file reaches the image.".to_owned(),
-        (..) => {
-            format!(
-                "Built from the 167-byte seed. {} {verb} the image, too.",
-                count(others, "unreadable file")
-            )
-        }
+        (0, _) => format!("Not built from cairn's seed: {} went into it.", count(others, "binary file")),
+        (_, 0) => "Built from the 167-byte seed; no other binary file went into it.".to_owned(),
+        (..) => format!("Built from the 167-byte seed. {other_files} went into it too."),
     }
 }
 
@@ -215,14 +207,11 @@ mod tests {
         };
         let (seed, other) = (|| opaque(SEED), || opaque(&SEED.replace('f', "e")));
         assert_eq!(sum(&[]), "Built from text alone.");
-        assert_eq!(
-            sum(&[seed()]),
-            "Built from the 167-byte seed; no other unreadable file reaches the image."
-        );
-        assert_eq!(sum(&[other()]), "Not built from cairn's seed: 1 unreadable file reaches the image.");
+        assert_eq!(sum(&[seed()]), "Built from the 167-byte seed; no other binary file went into it.");
+        assert_eq!(sum(&[other()]), "Not built from cairn's seed: 1 binary file went into it.");
         assert_eq!(
             sum(&[seed(), other(), other()]),
-            "Built from the 167-byte seed. 2 unreadable files reach the image, too."
+            "Built from the 167-byte seed. 2 other binary files went into it too."
         );
     }
 }

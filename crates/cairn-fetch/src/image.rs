@@ -154,7 +154,8 @@ mod tests {
     #[test]
     fn a_broken_mirror_is_reported_but_not_one_that_lacks_the_image() {
         let (manifest, layer) = (Digest::of(b"manifest"), Digest::of(b"layer"));
-        let answer = |blob: &Digest, status| format!("https://a.example/blobs/sha256/{}.gz: {status}", blob.hex());
+        let answer =
+            |blob: &Digest, status| format!("https://a.example/blobs/sha256/{}.gz: {status}", blob.hex());
         assert!(is_absent(&answer(&manifest, "404 Not Found"), &manifest));
         assert!(is_absent("reading manifest sha256:0 in a.example/b: manifest unknown", &manifest));
         assert!(!is_absent(&answer(&manifest, "503 Service Unavailable"), &manifest));

@@ -73,7 +73,8 @@ pub fn is_absent(reason: &str) -> bool {
 
 /// The message in a line of skopeo's log: `time="…" level=fatal msg="…"`.
 fn message(line: &str) -> String {
-    let quoted = line.split_once(" level=fatal msg=\"").and_then(|(_, rest)| rest.trim_end().strip_suffix('"'));
+    let quoted =
+        line.split_once(" level=fatal msg=\"").and_then(|(_, rest)| rest.trim_end().strip_suffix('"'));
     quoted.map_or_else(|| line.to_owned(), |text| text.replace("\\\"", "\""))
 }
 

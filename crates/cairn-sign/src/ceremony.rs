@@ -88,7 +88,7 @@ pub fn write_policy(root: &Path, repository: &str, people: &People) -> Result<()
 
 fn first_policy(repository: &str, organisations: usize) -> String {
     let mut policy: DocumentMut = EXAMPLE.parse().expect("the example is a policy");
-    let heading = "# Who must vouch for an image. docs/trust.md says what each line means.\n";
+    let heading = "# Who must sign an image. docs/reference/trust.md says what each line means.\n";
     policy.key_mut("version").expect("the example begins with it").leaf_decor_mut().set_prefix(heading);
     policy["repository"] = value(repository);
     let groups = policy["groups"].as_table_mut().expect("the example has groups");

@@ -92,7 +92,7 @@ impl Publisher {
         if self.is_known() {
             return Pin::refused(name, digest, "its publisher has signers");
         }
-        let why = "nobody has signed: its publisher has no signers".to_owned();
+        let why = "nobody has signed this image".to_owned();
         Pin::new(name, digest, Verdict::new(Status::Unsigned, [why]).into())
     }
 

@@ -231,7 +231,7 @@ pub(crate) fn settled(
 }
 
 /// Why the image may not stand in a snapshot, in a sentence: it has an open objection, or
-/// the roots settled for another. Pure.
+/// the root signers settled for another. Pure.
 pub fn disputed(question: &Question, signed: &[Signed], rules: Rules<'_>) -> Option<String> {
     count::all(question, signed, rules).objections.against(question, rules)
 }

@@ -45,9 +45,9 @@ pub fn accept(known: Option<&Root>, next: &Root, signed: &Signers) -> Result<(),
         }
         // As in The Update Framework's root rotation: the old roots hand over, and the new ones prove that they can
         // sign.
-        enough("roots known before", known, signed)?;
+        enough("signers of the previous root", known, signed)?;
     }
-    enough("roots that it names", next, signed)
+    enough("root signers that it names", next, signed)
 }
 
 /// Whether as many of a root's people have signed as it asks for.
@@ -154,7 +154,7 @@ mod tests {
         // A former root lists one secret as two people's; the tree now gives both to ada.
         let known = root(1, &[("ada", &["a"]), ("bob", &["twin"]), ("eve", &["e"])]);
         let next = root(2, &[("ada", &["a", "twin"]), ("eve", &["e"])]);
-        let too_few = |have| Err(Unaccepted::TooFew { whose: "roots known before", have, need: 2 });
+        let too_few = |have| Err(Unaccepted::TooFew { whose: "signers of the previous root", have, need: 2 });
         let accepts = |keys| accept(Some(&known), &next, &signed(keys));
         assert_eq!(accepts(&[("a", 1), ("twin", 1)]), too_few(1));
         assert_eq!(accepts(&[("a", 1), ("twin", 1), ("e", 3)]), Ok(()));

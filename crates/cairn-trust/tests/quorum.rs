@@ -61,7 +61,7 @@ fn a_signed_dispute_stops_the_image_until_the_roots_settle_it() {
     refused(with(vec![right(0), right(1)]), "p4 signed a dispute");
     let wrong = |key| settle(key, b"other", &named, NOW - 1);
     refused(with(vec![right(0), wrong(10)]), "p4 signed a dispute");
-    refused(with(vec![wrong(0), wrong(10)]), "the roots settled for");
+    refused(with(vec![wrong(0), wrong(10)]), "the root signers settled for");
     with(vec![right(0), right(10)]).expect("settled by two roots");
 }
 

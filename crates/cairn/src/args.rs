@@ -131,7 +131,7 @@ pub enum Command {
     Log(Log),
     /// Open a shell where a package's RUN lines run
     Shell(Shell),
-    /// List the unreadable bytes that an image rests on
+    /// List the binary files that went into an image
     #[command(after_help = "Example:
   cairn seeds python")]
     Seeds(Seeds),

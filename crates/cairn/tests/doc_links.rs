@@ -35,10 +35,6 @@ fn a_heading_that_a_hint_names_exists() {
     let mut seen = 0;
     for file in files(&root.join("crates")).into_iter().filter(|f| f.extension().is_some_and(|e| e == "rs")) {
         for line in text(&file).lines().filter(|line| !line.trim_start().starts_with("//")) {
-            // The first line of a new policy is signed, so it keeps the path that docs/README.md explains.
-            if line.contains("# Who must vouch for an image.") {
-                continue;
-            }
             for (page, rest) in pages(line) {
                 let at = format!("{}: {}", file.display(), line.trim());
                 let page = root.join(page);

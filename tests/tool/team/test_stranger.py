@@ -46,7 +46,7 @@ class Site(unittest.TestCase):
         team.run("eve", "sed -i 's/^reproducers = 2/reproducers = 1/' trust/policy.toml")
         team.run("eve", "cairn policy propose --threshold 1 && cairn policy sign --as eve")
         serve_evidence(WORLD / "eve")
-        self.assertIn("1 of 2 roots known before", team.verdict())
+        self.assertIn("1 of 2 signers of the previous root", team.verdict())
 
     def test_a_site_cannot_hide_an_input(self) -> None:
         team = Team()

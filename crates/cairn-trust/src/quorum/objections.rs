@@ -91,7 +91,7 @@ impl Objections {
         let settled_for: BTreeSet<Digest> = self.settlements.values().map(|(_, image, _)| *image).collect();
         let other = |o: &&Digest| **o != image && self.roots(|s| s.1 == **o) >= rules.root_threshold;
         if let Some(other) = settled_for.iter().find(other) {
-            return Some(format!("not everybody got this image: the roots settled for {other}"));
+            return Some(format!("not everybody got this image: the root signers settled for {other}"));
         }
         let open: Vec<String> = self.open(question, rules).map(Dissent::to_string).collect();
         (!open.is_empty()).then(|| format!("not everybody got this image: {}", open.join("; ")))

@@ -78,7 +78,7 @@ fn the_roots_decision_for_another_image_follows_the_rejected_one() {
     team.settle("bob", &right, &vote);
     team.record(Platform::Amd64, BASE, "base 1");
     edit_base(&team);
-    assert_verdict(&team.gate().verdict(&right.name), Disputed, "the roots settled for");
+    assert_verdict(&team.gate().verdict(&right.name), Disputed, "the root signers settled for");
 }
 
 #[test]

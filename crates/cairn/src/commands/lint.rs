@@ -123,7 +123,7 @@ fn report(package: &Package, finding: &Finding, is_warning: bool, output: Output
 
 fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<()> {
     let mut engine = workspace.engine(&BuildOptions::ONLINE)?;
-    let mut count = 0;
+    let mut removable = 0;
     for name in workspace.lookup()?.targets(&names.names)? {
         engine.named.insert(name.clone());
         let built = engine.build(std::slice::from_ref(&name))?;
@@ -132,12 +132,12 @@ fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<
         for (span, dependency) in unneeded::dependencies(&package.recipe) {
             let needed = unneeded::is_needed(&engine, &package, span, image)?;
             report_dependency(&name, &dependency, needed, output);
-            count += usize::from(!needed);
+            removable += usize::from(!needed);
         }
     }
-    match count {
+    match removable {
         0 => Ok(()),
-        n => Err(Failure::failed(format!("{n} dependencies that are not needed"))),
+        n => Err(Failure::failed(format!("{} can be removed", count(n, "line")))),
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::args::New;
 use crate::output::Output;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::text::quote;
+use cairn_core::text::{count, quote};
 use cairn_core::tree::{RECIPE, TEST};
 use cairn_core::url::is_url;
 use cairn_packaging::Packager;
@@ -41,7 +41,7 @@ pub fn run(workspace: &Workspace, args: &New, output: Output) -> Result<()> {
         // Only their owner can read downloaded files.
         let copy = format!("COPY --from={name} --chown=1000:1000 {0} {0}", list.directory);
         let next = format!("{copy} in the package that is made of them");
-        output.note(&format!("{}: {} files\nNext: {next}", args.source, list.count));
+        output.note(&format!("{}: {}\nNext: {next}", args.source, count(list.count, "file")));
         return Ok(());
     }
     let request = NewPackage { name: &args.name, source: &args.source, url: args.url.as_deref() };

@@ -32,7 +32,7 @@ for name, expected, change in [
     ),
     (
         "removing a founder's key does not restart the chain",
-        "1 of 2 roots known before",
+        "1 of 2 signers of the previous root",
         lambda t: (
             t.drop("trust/keys/bob/")
             .edit("trust/keys/eve/person.toml", '"root"', '"root", "reviewer"')

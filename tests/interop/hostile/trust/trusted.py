@@ -283,10 +283,10 @@ def rotate(name, expected, *steps, knows=None, weaker=""):
 
 
 rotate("by two of the old and the new", None, (2, ("ada", "bob"), {}))
-rotate("by one of the old", "1 of 2 roots known before", (2, ("ada",), dict(threshold=1)))
-rotate("by one of the old, with two keys", "1 of 2 roots known before", (2, ("ada", "ada2"), dict(threshold=1)))
-rotate("by new people only", "0 of 2 roots known before", (2, ("dan", "mallory"), {}))
-rotate("by the old only, not by those it names", "1 of 2 roots that it names",
+rotate("by one of the old", "1 of 2 signers of the previous root", (2, ("ada",), dict(threshold=1)))
+rotate("by one of the old, with two keys", "1 of 2 signers of the previous root", (2, ("ada", "ada2"), dict(threshold=1)))
+rotate("by new people only", "0 of 2 signers of the previous root", (2, ("dan", "mallory"), {}))
+rotate("by the old only, not by those it names", "1 of 2 root signers that it names",
        (2, ("ada", "bob"), dict(people=lambda: roots("bob", "eve"))))
 rotate("by both", None, (2, ("ada", "bob", "eve"), dict(people=lambda: roots("bob", "eve"))))
 rotate("a weaker threshold by two of the old", None, (2, ("ada", "bob"), dict(threshold=1)))
