@@ -34,7 +34,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// What every verdict says in a tree without signers.
-pub const NO_SIGNERS: &str = "nobody has signed: this tree has no signers";
+pub const NO_SIGNERS: &str = "nobody has signed anything in this tree";
 
 /// Judges the images of one tree or publisher, each at most once. It comes from [`Opened::follow_pins`].
 #[derive(Clone)]
