@@ -159,7 +159,7 @@ class Pins(ApplicationTest):
         )
         self.assertIn("\n RUN apt-get install -y a\n-FROM python\n", said)
         self.assertIn("not 3.12", said)
-        self.assertRegex(self.cairn("build", "--target=jq", "."), "Warning.*no signers")
+        self.assertRegex(self.cairn("build", "--target=jq", "."), "Warning.*nobody has signed this image")
 
     def test_a_later_run_corrects_paths_and_installs_packages_by_the_publishers_names(
         self,

@@ -24,7 +24,7 @@ for name, expected, change in [
     ("a root of one does not count", FEW, lambda t: weaker(t, "ada", **only("ada")).drop(BOB)),
     ("a root of strangers does not count", FEW, lambda t: weaker(t, "mallory", **only("mallory")).drop(BOB)),
     ("a root waits for its new people", FEW, lambda t: weaker(t, "ada", "bob", **only("eve")).drop(BOB)),
-    ("a forged copy is not used", "1 of 2 roots", lambda t: weaker(t, "ada").put(COPY, WEAKER)),
+    ("a forged copy is not used", "1 of 2 signers of the previous root", lambda t: weaker(t, "ada").put(COPY, WEAKER)),
     (
         "old files do not bring back the old root",
         "is not what the root document says",
