@@ -76,7 +76,7 @@ pub async fn run(
     let mut last = JobError { what: String::new(), damaged: false };
     for _ in 0..TRIES {
         if before.is_none() {
-            storage::upload(connection, &blobs).await?;
+            storage::upload(connection, &blobs).await.map_err(upload_error)?;
         }
         let response = match execute(connection, &digest, before.take(), again, named).await {
             Ok(Ok(response)) => response,
@@ -136,6 +136,19 @@ pub async fn run(
         }
     }
     Err(last)
+}
+
+/// A server whose disk is full may not say so: BuildBox waits for space until the connection breaks.
+fn upload_error(status: Status) -> JobError {
+    let is_stalled = is_transient(&status);
+    let mut error = JobError::from(status);
+    if is_stalled {
+        error.what = format!(
+            "the server did not accept the build's files ({}): check that it is running and has free disk space",
+            error.what
+        );
+    }
+    error
 }
 
 #[allow(deprecated, reason = "servers of version 2.1 and before read the older fields")]
@@ -298,4 +311,20 @@ fn below(dir: &Path, name: &str) -> Result<PathBuf, Status> {
 async fn make(dir: &Path) -> Result<(), Status> {
     let made = tokio::fs::create_dir_all(dir).await;
     made.map_err(|e| Status::failed_precondition(format!("cannot make {}: {e}", dir.display())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_stalled_upload_points_to_the_servers_disk() {
+        let what = upload_error(Status::unavailable("Too many pings")).what;
+        assert!(what.contains("(Too many pings)") && what.contains("free disk space"), "{what}");
+    }
+
+    #[test]
+    fn a_refused_upload_keeps_the_servers_reason() {
+        assert_eq!(upload_error(Status::permission_denied("read-only token")).what, "read-only token");
+    }
 }
