@@ -64,15 +64,17 @@ impl Project {
         ends.find_map(|end| self.files(end).into_values().next())
     }
 
-    /// The shell scripts that a line runs. One that is not among the project's files is assumed to be for bash.
-    pub fn scripts(&self, line: &Line) -> Vec<String> {
+    /// The code of the shell scripts that a line runs. One that the project lacks is assumed to be for bash.
+    pub fn script_lines(&self, line: &Line) -> Vec<String> {
         let paths = line.programs().into_iter().filter(|path| path.contains('/') || path.ends_with(".sh"));
         let read = |path: &str| match self.script(path) {
             None if path.ends_with(".sh") => Some("#!/bin/bash".to_owned()),
             script => script,
         };
         let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
-        paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell)).collect()
+        let scripts = paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell));
+        let is_code = |text: &&str| text.starts_with("#!") || !text.trim_start().starts_with('#');
+        scripts.collect::<Vec<_>>().join("\n").lines().filter(is_code).map(str::to_owned).collect()
     }
 
     /// The first script, Makefile or Compose file near the top of the project that uses a path.

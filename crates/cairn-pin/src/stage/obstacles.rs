@@ -104,11 +104,9 @@ impl Stage<'_, '_> {
 
     /// Entry scripts often adapt an account to the owner of a volume.
     fn check_scripts(&mut self, line: &Line) {
-        for script in self.project.scripts(line) {
-            let code = script.lines().filter(|text| !text.trim_start().starts_with('#'));
-            if code.flat_map(words).any(|word| is_in(SHADOW_UTILS, word)) {
-                self.require(line.range.start, "user/shadow");
-            }
+        let code = self.project.script_lines(line);
+        if code.iter().flat_map(|text| words(text)).any(|word| is_in(SHADOW_UTILS, word)) {
+            self.require(line.range.start, "user/shadow");
         }
     }
 

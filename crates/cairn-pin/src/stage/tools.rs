@@ -8,6 +8,7 @@ use super::Stage;
 use crate::compilers::{installs_node_packages, installs_python_packages, uses_compiler};
 use crate::line::{Line, range, words};
 use crate::original::{Family, Original};
+use crate::shell::Command;
 use crate::{is_in, versions};
 
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
@@ -76,10 +77,10 @@ impl Stage<'_, '_> {
         self.replace_copy_of_uv(line);
         self.replace_copy_of_composer(line);
         let Some(original) = self.original() else { return };
-        let scripts = self.project.scripts(line);
+        let code = self.project.script_lines(line);
         let mut programs = line.programs();
         // The interpreter of each script, and the first program in each of its lines.
-        for text in scripts.iter().flat_map(|script| script.lines()) {
+        for text in &code {
             let command = words(text).skip_while(|word| is_in("! -- exec if set until while", word));
             programs.extend(command.take(if text.starts_with("#!") { 3 } else { 1 }));
         }
@@ -88,7 +89,7 @@ impl Stage<'_, '_> {
         self.add_build_tools(line, original);
         if original.family == Family::Debian {
             let named = PROGRAMS.iter().filter(|(names, _)| runs(names)).map(|(_, package)| *package);
-            let gnu = GNU_OPTIONS.iter().filter(|(names, options, _)| uses_option(line, names, options));
+            let gnu = GNU_OPTIONS.iter().filter(|(names, flags, _)| uses_option(line, &code, names, flags));
             let mut packages: Vec<_> = named.chain(gnu.map(|(.., package)| *package)).collect();
             if line.is_run() && line.text.contains("/bin/bash") {
                 packages.push("core/bash");
@@ -185,9 +186,11 @@ impl Stage<'_, '_> {
     }
 }
 
-fn uses_option(line: &Line, programs: &str, options: &str) -> bool {
+fn uses_option(line: &Line, script: &[String], programs: &str, options: &str) -> bool {
     let commands = line.commands.iter().filter(|command| is_in(programs, command.program()));
-    commands.flat_map(|command| command.arguments()).flat_map(words).any(|word| is_in(options, word))
+    let pieces = script.iter().flat_map(|text| text.split(['|', '&', ';']));
+    let scripted = pieces.flat_map(|piece| words(piece).skip_while(|word| !is_in(programs, word)));
+    commands.flat_map(Command::arguments).flat_map(words).chain(scripted).any(|word| is_in(options, word))
 }
 
 /// The line that takes uv's programs from its Python package, in the version of the image with this tag.
