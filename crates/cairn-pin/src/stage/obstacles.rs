@@ -179,7 +179,7 @@ impl Stage<'_, '_> {
                 paths.any(|path| patterns.split(' ').any(|pattern| glob(pattern, path)))
             };
             if let Some(word) = words(text).find(matches) {
-                self.leave(offset, word, remedy);
+                self.leave(offset, word.trim_start_matches("//"), remedy);
             }
         }
     }
