@@ -94,6 +94,7 @@ fn consequence(software: &str, ours: Ordering) -> &'static str {
         ("java" | "jre", true) => "classes that were compiled for the newer version will not load",
         (_, true) => "code and dependencies that need the newer version will fail",
         ("java", false) => "old build tools, such as a Gradle wrapper's, may need an update",
+        ("jre", false) => "libraries that use the security manager may need pallet/java-21",
         ("python" | "node" | "ruby" | "php", false) => "old dependencies may need an update",
         (_, false) => "deprecated features may have been removed",
     }
