@@ -72,9 +72,10 @@ impl Project {
             script => script,
         };
         let is_shell = |first: &str| first.starts_with("#!") && first.contains("sh");
-        let scripts = paths.filter_map(read).filter(|text| text.lines().next().is_some_and(is_shell));
+        let scripts: Vec<_> = paths.filter_map(read).collect();
+        let shell = scripts.iter().filter(|text| text.lines().next().is_some_and(is_shell));
         let is_code = |text: &&str| text.starts_with("#!") || !text.trim_start().starts_with('#');
-        scripts.collect::<Vec<_>>().join("\n").lines().filter(is_code).map(str::to_owned).collect()
+        shell.flat_map(|script| script.lines()).filter(is_code).map(str::to_owned).collect()
     }
 
     /// The first script, Makefile or Compose file near the top of the project that uses a path.
