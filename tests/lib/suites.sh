@@ -23,22 +23,22 @@ sets_of() {
     esac
 }
 
-# Whether a guarantee rests on the suite: SECURITY.md cites it, or it plays an attacker. Such a suite may lose a race
+# Whether a guarantee rests on the suite: tests/guarantees.tsv cites it, or it plays an attacker. Such a suite may lose a race
 # only once in a while, and depends on all of cairn, so it is never retried or left out.
 is_security_suite() {
     local path
     [[ $1 != interop/hostile/* ]] || return 0
     # shellcheck disable=SC2013 # the paths have no spaces
-    for path in $(grep -soE '`(tests|crates)/[^` ]+`' SECURITY.md | tr -d '`'); do
+    for path in $(grep -sE '^(tests|crates)/' tests/guarantees.tsv | cut -f 1 | sort -u); do
         [[ $path != crates/* ]] || path=tests/tool/unit
         [[ $path/ != "tests/$1/"* && tests/$1/ != "${path%/}/"* ]] || return 0
     done
     return 1
 }
 
-# Whether SECURITY.md cites a test that this text names.
+# Whether tests/guarantees.tsv cites a test that this text names.
 names_a_guarantee() {
-    grep -qFf <(grep -s '^| ' SECURITY.md | grep -oE '"[^"]+"' | tr -d '"') <<<"$1"
+    grep -qFf <(grep -sE '^(tests|crates)/' tests/guarantees.tsv | cut -f 2) <<<"$1"
 }
 
 # suites_named WORD: the suites of a set (--fast), one suite with or without its group, or all in a directory.

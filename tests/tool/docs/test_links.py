@@ -40,3 +40,20 @@ class Links(unittest.TestCase):
         self.assertTrue(named)
         for path in named:
             self.assertTrue((CHECKOUT / path).exists() or f"`{path}`" in INDEX.read_text(), path)
+
+    def test_a_page_and_heading_that_a_message_names_exist(self) -> None:
+        lines = [line for file in CHECKOUT.glob("crates/**/*.rs") for line in file.read_text().splitlines()]
+        code = "\n".join(line for line in lines if not line.lstrip().startswith("//"))
+        named = re.findall(r'(docs/[\w/.-]+\.md)(?:, \\"(.*?)\\")?', code)
+        self.assertTrue(any(heading for _, heading in named))
+        for path, heading in named:
+            with self.subTest(page=path, heading=heading):
+                self.assertIn(f"# {heading}\n" if heading else "# ", (CHECKOUT / path).read_text())
+
+    def test_every_test_behind_a_guarantee_exists(self) -> None:
+        rows = [line.split("\t") for line in (CHECKOUT / "tests/guarantees.tsv").read_text().splitlines() if line and line[0] != "#"]
+        self.assertGreater(len(rows), 10)
+        for path, name in rows:
+            with self.subTest(path=path, name=name):
+                files = [file for file in (CHECKOUT / path, *(CHECKOUT / path).glob("**/*")) if file.is_file() and file.suffix != ".pyc"]
+                self.assertTrue(any(name.encode() in file.read_bytes() for file in files))
