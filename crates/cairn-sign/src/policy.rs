@@ -41,6 +41,9 @@ pub struct Proposal {
     pub now: i64,
 }
 
+/// A root document whose changes its signer has agreed to. Only [`Proposal::show`] makes one.
+pub struct SeenRoot<'a>(&'a Root);
+
 impl Proposal {
     pub fn read(tree: &Path, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
         let evidence = Evidence::tree(tree);
@@ -103,11 +106,6 @@ impl Proposal {
     /// Whether the newest root document still lacks signatures.
     pub fn is_pending(&self) -> bool {
         self.newest != self.accepted
-    }
-
-    /// Whether a root document differs from the accepted one in more than its version and expiry.
-    pub fn changes_trust(&self, root: &Root) -> bool {
-        self.accepted.as_ref().is_none_or(|before| !root.renews(before))
     }
 
     /// The next root document for the files as they are. The threshold defaults to the last one, or to a majority.
@@ -216,8 +214,22 @@ impl Proposal {
         Ok(root)
     }
 
+    /// Gives `confirm` what the document changes, and whether it only renews the accepted one for the usual time.
+    pub fn show<'a>(
+        &self,
+        root: &'a Root,
+        earlier: changes::Earlier<'_>,
+        confirm: impl FnOnce(&[String], bool) -> Result<()>,
+    ) -> Result<SeenRoot<'a>> {
+        // The day allows for a proposer whose clock is ahead.
+        let is_renewal = self.accepted.as_ref().is_some_and(|before| root.renews(before))
+            && root.expires <= self.now + i64::from(ROOT_DAYS + 1) * DAY;
+        confirm(&self.changes(root, earlier), is_renewal)?;
+        Ok(SeenRoot(root))
+    }
+
     /// Signs with a key that counts for both the accepted root and this one, or else with one for each.
-    pub fn sign(&self, root: &Root, person: &Person, ssh_key: Option<&Path>) -> Result<()> {
+    pub fn sign(&self, SeenRoot(root): SeenRoot<'_>, person: &Person, ssh_key: Option<&Path>) -> Result<()> {
         let lists =
             |root: &Root, key: &Key| root.people.iter().any(|(_, keys)| keys.contains(&key.fingerprint));
         let was_listed = |key: &Key| self.accepted.as_ref().is_some_and(|before| lists(before, key));

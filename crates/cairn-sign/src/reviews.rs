@@ -61,6 +61,24 @@ impl<'a> Change<'a> {
     }
 }
 
+/// A change that its signer has yet to agree to.
+pub struct Unseen<'a> {
+    pub change: Change<'a>,
+    /// If `cairn review` has shown it: how many of its parts it only named.
+    pub omitted_parts: Option<usize>,
+}
+
+impl<'a> Unseen<'a> {
+    /// `None` if `cairn review` has shown all of it to this person. A step back is always shown again.
+    pub(crate) fn of(change: Change<'a>, shown: &Shown, person: &str) -> Option<Unseen<'a>> {
+        let is_step_back = matches!(change, Change::Definition(_, Comparison { step_back: Some(_), .. }));
+        match shown.omissions(person, &change).filter(|_| !is_step_back) {
+            Some(0) => None,
+            omitted_parts => Some(Unseen { change, omitted_parts }),
+        }
+    }
+}
+
 /// The changes behind proposals or reviews of `subjects`, and behind a snapshot of the platforms in `snapshot`.
 pub fn changes<'a>(
     gate: &'a Gate,

@@ -2,12 +2,16 @@
 
 mod own_build;
 mod place;
+mod seen;
 mod set;
 mod settle;
 mod snapshot;
 mod vote;
 mod withdraw;
 
+pub use seen::Seen;
+
+use crate::reviews::Unseen;
 use crate::signer::Signer;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
@@ -18,57 +22,98 @@ use cairn_core::tree::{Name, Tree};
 use cairn_trust::directory::{self, FoundSignatures, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Opinion, Statement};
+use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// One person at one sitting. What is signed stands in `vote`, `set`, `settle` and `snapshot`.
 pub struct Session<'a> {
-    pub tree: &'a Tree,
-    pub trust: &'a Trust,
-    pub store: &'a Store,
-    pub signer: Signer<'a>,
-    pub output: &'a dyn Report,
-    /// Told the kind of each statement that was signed.
-    pub signed: &'a dyn Fn(&Subject, &str),
-    /// Runs all steps of a build again.
-    pub rebuild: &'a dyn Fn(&BuildRecord) -> Result<()>,
-    /// Given a warning before a snapshot is completed too early. Fails if the signer would rather wait.
-    pub confirm: &'a dyn Fn(&str) -> Result<()>,
-    pub gate: &'a Gate,
+    tree: &'a Tree,
+    trust: &'a Trust,
+    store: &'a Store,
+    gate: &'a Gate,
+    signer: Signer<'a>,
+    output: &'a dyn Report,
+    desk: &'a dyn Desk,
     /// Inputs that a vote may rest on, as far as they were checked.
-    pub sound_inputs: BTreeSet<(Platform, Name)>,
-    pub now: i64,
+    sound_inputs: BTreeSet<(Platform, Name)>,
+    now: i64,
+    written: usize,
     /// Votes are signed for in-toto, too.
     pub in_toto: bool,
     /// Signs again even what is not about to expire.
     pub renew: bool,
-    pub written: usize,
 }
 
-impl Session<'_> {
+/// What a session needs from the program around it.
+pub trait Desk {
+    /// Shows the changes. Fails unless the signer agrees to them.
+    fn confirm_changes(&self, changes: &[Unseen<'_>]) -> Result<()>;
+    /// Warns that a snapshot is about to be completed too early. Fails if the signer would rather wait.
+    fn confirm_lockout(&self, why: &str) -> Result<()>;
+    /// Runs all steps of a build again.
+    fn rebuild(&self, record: &BuildRecord) -> Result<()>;
+    /// Reports a statement that was signed.
+    fn signed(&self, subject: &Subject, kind: &str);
+}
+
+impl<'a> Session<'a> {
+    pub fn new(
+        tree: &'a Tree,
+        store: &'a Store,
+        gate: &'a Gate,
+        signer: Signer<'a>,
+        output: &'a dyn Report,
+        desk: &'a dyn Desk,
+    ) -> Result<Session<'a>> {
+        let judge = gate.judge()?;
+        Ok(Session {
+            tree,
+            trust: &judge.trust,
+            store,
+            gate,
+            signer,
+            output,
+            desk,
+            sound_inputs: BTreeSet::new(),
+            now: judge.now,
+            written: 0,
+            in_toto: false,
+            renew: false,
+        })
+    }
+
+    pub fn gate(&self) -> &'a Gate {
+        self.gate
+    }
+
+    pub fn person(&self) -> &'a str {
+        &self.signer.person.id
+    }
+
+    /// The number of signatures so far.
+    pub fn written(&self) -> usize {
+        self.written
+    }
+
     /// Signs that this person proposes the definition.
-    pub fn propose(&mut self, subject: &Subject) -> Result<()> {
+    pub fn propose(&mut self, subject: &Subject, seen: &Seen) -> Result<()> {
         self.needs(Role::Maintainer)?;
-        self.write(subject, "maintainer", &Statement::Maintainer(self.opinion(subject)))
+        self.write(subject, "maintainer", &Statement::Maintainer(seen.opinion(subject, self.now)?))
     }
 
     /// Signs that this person has read the definition.
-    pub fn review(&mut self, subject: &Subject) -> Result<()> {
+    pub fn review(&mut self, subject: &Subject, seen: &Seen) -> Result<()> {
         self.needs(Role::Reviewer)?;
         self.not_the_author(subject)?;
-        self.write(subject, "review", &Statement::Review(self.opinion(subject)))
+        self.write(subject, "review", &Statement::Review(seen.opinion(subject, self.now)?))
     }
 
     fn signatures(&self, subject: &Subject) -> Result<Arc<FoundSignatures>> {
         self.trust
             .signatures(&subject.name, &subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))
-    }
-
-    fn opinion(&self, subject: &Subject) -> Opinion {
-        Opinion { name: subject.name.to_string(), definition: subject.definition, timestamp: self.now }
     }
 
     /// A review of one's own proposal would be signed in vain.
@@ -87,7 +132,7 @@ impl Session<'_> {
     }
 
     /// Fails if the signer does not have the role.
-    pub fn needs(&self, role: Role) -> Result<()> {
+    fn needs(&self, role: Role) -> Result<()> {
         let person = self.signer.person;
         if person.roles.contains(&role) {
             return Ok(());
@@ -97,7 +142,7 @@ impl Session<'_> {
     }
 
     /// Signs a statement into the definition's directory.
-    pub fn write(&mut self, subject: &Subject, kind: &str, statement: &Statement) -> Result<()> {
+    fn write(&mut self, subject: &Subject, kind: &str, statement: &Statement) -> Result<()> {
         let directory = directory::signature_directory(&subject.name, &subject.definition);
         match self.place(subject, kind, statement)? {
             Some(name) => self.write_in(&directory, &name, statement)?,
@@ -106,7 +151,7 @@ impl Session<'_> {
                 self.written += 1;
             }
         }
-        (self.signed)(subject, kind);
+        self.desk.signed(subject, kind);
         Ok(())
     }
 }

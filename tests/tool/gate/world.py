@@ -16,7 +16,7 @@ from webserver import read_published, serve
 CHECKOUT = Path(__file__).resolve().parents[3]
 CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
 WORK = Path(tempfile.mkdtemp(prefix="gate."))
-ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg")}
+ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg"), "CAIRN_YES": "1"}
 BASE, TOP = "core/base", "core/top"
 POLICY = """version = 1
 repository = "images.example"

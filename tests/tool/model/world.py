@@ -86,7 +86,8 @@ class World:
         (home / "clone").mkdir(parents=True, exist_ok=True)
         variables = {"PATH": f"{WORK}/bin", "HOME": home, "CAIRN_HOME": home / "store", "CAIRN_SOURCES": SOURCES}
         variables |= {"GIT_CONFIG_GLOBAL": WORK / "gitconfig", "GIT_CEILING_DIRECTORIES": WORK, "TMPDIR": WORK}
-        variables |= {"DOCKER_HOST": f"unix://{WORK}/no-docker"} | shifted_clock(self.day if "cairn" in line else 0)
+        variables |= {"DOCKER_HOST": f"unix://{WORK}/no-docker", "CAIRN_YES": "1"}
+        variables |= shifted_clock(self.day if "cairn" in line else 0)
         words = ["sh", "-c", line] if re.search("[&|>;*]", line) else shlex.split(line)
         return subprocess.Popen(words, cwd=home / "clone", env=variables, stderr=subprocess.STDOUT, **streams)
 

@@ -109,7 +109,7 @@ class Team:
         (WORLD / who).mkdir(parents=True, exist_ok=True)
         environment = {"PATH": f"{WORK}/bin:{os.environ['PATH']}", "HOME": str(WORK / who), "EMAIL": "a@example.org"}
         environment |= {"CAIRN_HOME": str(WORLD / f"{who}.store"), "GIT_AUTHOR_NAME": who, "GIT_COMMITTER_NAME": who}
-        environment["DOCKER_HOST"] = f"unix://{WORK}/no-docker"
+        environment |= {"DOCKER_HOST": f"unix://{WORK}/no-docker", "CAIRN_YES": "1"}
         if not real_time:
             environment |= shifted_clock(self.day - DAYS_AGO)
         streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}

@@ -60,7 +60,7 @@ class Roots(unittest.TestCase):
         team.run("ada", "sed -i 's/^reproducers = 2/reproducers = 1/' trust/policy.toml")
         # A proposal that somebody slipped in is not what the change is compared with.
         for before in "true", "cairn policy propose", "rm -r trust/root":
-            said = team.run("ada", f"{before} && cairn -q policy setup ada >/dev/null", 2)
+            said = team.run("ada", f"{before} && CAIRN_YES= cairn -q policy setup ada >/dev/null", 2)
             self.assertIn("groups.default.reproducers = 1", said)
         team.run("ada", "git checkout trust/root && echo n | script -qec 'cairn policy setup ada' /dev/null", 1)
         self.assertEqual(team.touches("ada"), 0)

@@ -23,7 +23,8 @@ impl Proposal {
         let mut lines =
             vec![format!("Root {}, valid until {}: {fingerprint}", root.version, date::show(root.expires))];
         // "Unchanged" says nothing to somebody who has never seen the root before.
-        let is_familiar = self.known.is_some() || self.changes_trust(root);
+        let is_familiar =
+            self.known.is_some() || self.accepted.as_ref().is_none_or(|before| !root.renews(before));
         let accepted = self.accepted.as_ref().filter(|before| is_familiar && *before != root);
         if accepted.is_some_and(|before| root.renews(before)) {
             lines.push("People, keys and policy are unchanged.".to_owned());

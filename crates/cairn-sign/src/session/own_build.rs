@@ -15,7 +15,7 @@ impl Session<'_> {
         self.output.note(&format!("{name}: building it again before the vote, because {doubt}"));
         let failure = Failure::failed(format!("{name} must be built again, because {doubt}"))
             .suggest(format!("build --rebuild {name}"));
-        (self.rebuild)(&record).map_err(|why| failure.clone().cause(why.line()))?;
+        self.desk.rebuild(&record).map_err(|why| failure.clone().cause(why.line()))?;
         self.built_here(subject)?.filter(|record| self.doubt(record).is_none()).ok_or(failure)
     }
 

@@ -25,7 +25,12 @@ fn objects(statement: &Statement, image: Digest) -> Option<Digest> {
 impl Session<'_> {
     /// The file for a statement about the subject; `None` if the signer has objected in the
     /// same way already, and nobody has settled that.
-    pub fn place(&self, subject: &Subject, kind: &str, statement: &Statement) -> Result<Option<String>> {
+    pub(super) fn place(
+        &self,
+        subject: &Subject,
+        kind: &str,
+        statement: &Statement,
+    ) -> Result<Option<String>> {
         let first = self.signer.file_name(kind);
         let Some(image) = subject.image else { return Ok(Some(first)) };
         let found = self.signatures(subject)?;
@@ -51,7 +56,7 @@ impl Session<'_> {
     }
 
     /// Signs a statement into `directory/name`.
-    pub fn write_in(&mut self, directory: &str, name: &str, statement: &Statement) -> Result<()> {
+    pub(super) fn write_in(&mut self, directory: &str, name: &str, statement: &Statement) -> Result<()> {
         let algorithms = &self.trust.policy.algorithms;
         write(
             &self.signer,

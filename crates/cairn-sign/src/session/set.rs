@@ -1,6 +1,6 @@
 //! `cairn sign` without names: everything that this person has not signed yet, with one signature.
 
-use super::Session;
+use super::{Seen, Session};
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use cairn_trust::directory::SETS;
@@ -45,17 +45,18 @@ impl Session<'_> {
     }
 
     /// Proposes these definitions with one signature.
-    pub fn propose_all(&mut self, subjects: &[&Subject]) -> Result<()> {
+    pub fn propose_all(&mut self, subjects: &[&Subject], seen: &Seen) -> Result<()> {
         self.needs(Role::Maintainer)?;
-        let entries = subjects.iter().map(|subject| Statement::Maintainer(self.opinion(subject))).collect();
-        self.write_set("maintainer", entries, subjects)
+        let entries =
+            subjects.iter().map(|subject| seen.opinion(subject, self.now).map(Statement::Maintainer));
+        self.write_set("maintainer", entries.collect::<Result<_>>()?, subjects)
     }
 
     /// Signs reviews of these definitions with one signature.
-    pub fn review_all(&mut self, subjects: &[&Subject]) -> Result<()> {
+    pub fn review_all(&mut self, subjects: &[&Subject], seen: &Seen) -> Result<()> {
         self.needs(Role::Reviewer)?;
-        let entries = subjects.iter().map(|subject| Statement::Review(self.opinion(subject))).collect();
-        self.write_set("review", entries, subjects)
+        let entries = subjects.iter().map(|subject| seen.opinion(subject, self.now).map(Statement::Review));
+        self.write_set("review", entries.collect::<Result<_>>()?, subjects)
     }
 
     /// With `singly`, only a single signature by a key of the kind in use will do.
@@ -89,7 +90,7 @@ impl Session<'_> {
             let name = self.signer.file_name(&format!("{:.16}.{kind}", Digest::of(&set.to_bytes()).hex()));
             self.write_in(SETS, &name, &set)?;
         }
-        subjects.iter().for_each(|subject| (self.signed)(subject, kind));
+        subjects.iter().for_each(|subject| self.desk.signed(subject, kind));
         self.keep_definitions()
     }
 }

@@ -26,7 +26,7 @@ impl Session<'_> {
         }
         // An older image is not what the current definition gives.
         if !others.is_empty() && subject.image != Some(image) {
-            (self.signed)(subject, "settlement");
+            self.desk.signed(subject, "settlement");
             return Ok(());
         }
         let settlement = self.settlement(&question)?;

@@ -1,6 +1,6 @@
 //! `cairn sign --snapshot`: signing the pending snapshot, or the next one.
 
-use super::Session;
+use super::{Seen, Session};
 use crate::snapshot::{Content, hold, last_number};
 use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
@@ -16,7 +16,8 @@ use cairn_trust::trust_state::TrustState;
 
 impl Session<'_> {
     /// Signs what the tree says now. Returns the snapshot.
-    pub fn snapshot(&mut self, memory: TrustState) -> Result<Snapshot> {
+    pub fn snapshot(&mut self, memory: TrustState, seen: &Seen) -> Result<Snapshot> {
+        seen.require_snapshot()?;
         let gate = self.gate;
         self.sign_tree(&gate.judge()?.named, memory)
     }
@@ -32,7 +33,7 @@ impl Session<'_> {
         }
         let content = Content::holding(self.gate, &judge, named, &Vec::from_iter(held.into_keys()))?;
         if let Some(Question { name, platform, .. }) = self.locked_out(&judge, &content) {
-            (self.confirm)(&format!(
+            self.desk.confirm_lockout(&format!(
                 "{name} lacks signatures for {platform}, so completing the snapshot now locks out its users"
             ))?;
         }

@@ -1,4 +1,4 @@
-//! `cairn withdraw`: a statement of its own, and then a snapshot that repeats it for earlier releases of cairn.
+//! `cairn withdraw`: a statement that counts at once, and then a snapshot that names it, so that no site can omit it.
 
 use super::Session;
 use crate::snapshot::{Content, hold};
@@ -59,6 +59,7 @@ impl Session<'_> {
     }
 
     fn reinstate(&mut self, entries: &[Entry], memory: TrustState) -> Result<Snapshot> {
+        self.show(&[], true)?;
         let judge = self.gate.judge()?;
         let images = Vec::from_iter(BTreeSet::from_iter(entries.iter().map(|entry| entry.image)));
         let is_removed = |entry: &Entry| {

@@ -29,6 +29,14 @@ pub struct CloneArgs {
     pub root: Option<String>,
 }
 
+/// For every command that asks a question.
+#[derive(Debug, Args, Clone, Copy)]
+pub struct Consent {
+    /// Answer yes to every question. Without a terminal, CAIRN_YES=1 does the same
+    #[arg(long)]
+    pub yes: bool,
+}
+
 /// A publisher to judge by, instead of a clone.
 #[derive(Debug, Args, Default)]
 pub struct SiteArgs {
@@ -78,6 +86,8 @@ pub struct Signer {
     /// Sign with this SSH private key
     #[arg(long, value_name = "FILE")]
     pub ssh_key: Option<PathBuf>,
+    #[command(flatten)]
+    pub consent: Consent,
     #[command(flatten)]
     pub clone: CloneArgs,
 }
@@ -240,7 +250,7 @@ pub enum PolicyCommand {
 pub struct Setup {
     /// What you are called in trust/keys: lower-case letters, digits, `-`
     pub person: String,
-    /// How many people the team has. Asked once and remembered; without a terminal, 3
+    /// How many people the team has. Asked once and remembered [default: 3]
     #[arg(long, value_name = "N",  value_parser = clap::value_parser!(u32).range(2..=100))]
     pub people: Option<u32>,
     /// Your organisation, in one word
@@ -252,12 +262,11 @@ pub struct Setup {
     /// Your SSH public key, if you sign with that
     #[arg(long, value_name = "FILE.pub", conflicts_with = "gpg")]
     pub ssh: Option<PathBuf>,
-    /// The name that images are published under. Asked once; without a terminal, localhost/cairn
+    /// The name that images are published under. Asked once [default: localhost/cairn]
     #[arg(long, value_name = "HOST/PATH")]
     pub repository: Option<String>,
-    /// Sign without asking
-    #[arg(long)]
-    pub yes: bool,
+    #[command(flatten)]
+    pub consent: Consent,
 }
 
 #[derive(Debug, Args)]
@@ -272,9 +281,8 @@ pub struct PolicyPropose {
 
 #[derive(Debug, Args)]
 pub struct PolicySign {
-    /// Sign without asking
-    #[arg(long)]
-    pub yes: bool,
+    #[command(flatten)]
+    pub consent: Consent,
     /// Who signs
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
     pub person: String,
@@ -296,6 +304,8 @@ pub struct Publish {
     #[arg(long, requires = "repository")]
     pub no_layers: bool,
     #[command(flatten)]
+    pub consent: Consent,
+    #[command(flatten)]
     pub clone: CloneArgs,
 }
 
@@ -309,6 +319,8 @@ pub struct Push {
     /// Also push images that lack signatures, but below REGISTRY/unsigned. Never one with an objection
     #[arg(long, conflicts_with = "flat")]
     pub unvouched: bool,
+    #[command(flatten)]
+    pub consent: Consent,
     #[command(flatten)]
     pub packages: Names,
     #[command(flatten)]

@@ -25,12 +25,12 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
     let gate = workspace.catch_up(workspace.gate()?, &published)?;
     gate.judge_all();
     if let Some(why) = destination::reason_to_wait(&published, &gate) {
-        confirm_lockout(&why, output)?;
+        confirm_lockout(&why, args.consent, output)?;
     }
     // Without signers, a committer can change the images themselves.
     if gate.judge().is_ok() {
         publish::team(workspace.root()?, &gate)?;
-        confirm_advice(&Advice::read(workspace.store()?, workspace.root()?)?)?;
+        confirm_advice(&Advice::read(workspace.store()?, workspace.root()?)?, args.consent)?;
     }
     let selection = Selection::of(workspace, &gate, &args.packages.names, Accept::Unsigned)?;
     // An existing directory is brought up to date even if nothing new goes into it.

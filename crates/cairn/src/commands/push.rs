@@ -25,7 +25,7 @@ pub fn run(workspace: &Workspace, args: &Push, output: Output) -> Result<()> {
         let published = Evidence::Bundle(bundle.clone());
         gate = workspace.catch_up(gate, &published)?;
         if let Some(why) = destination::reason_to_wait(&published, &gate) {
-            confirm_lockout(&why, output)?;
+            confirm_lockout(&why, args.consent, output)?;
         }
     }
     let selection = Selection::of(workspace, &gate, &args.packages.names, Accept::Unsigned)?;

@@ -1,15 +1,16 @@
 //! `cairn sign` and `cairn withdraw`. With names, each statement gets its own signature. Without, all that is new
 //! goes into one set of each kind.
 
-use crate::args::{self, Sign, StatementKinds, Withdraw};
+use crate::args::{self, Consent, Sign, StatementKinds, Withdraw};
 use crate::output::prompt::{confirm_changes, confirm_lockout};
 use crate::output::{Output, count};
+use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::platform::Platform;
 use cairn_core::reference::Reference;
 use cairn_core::text::visible_line;
-use cairn_sign::reviews::{self, Opinions, Shown};
-use cairn_sign::session::Session;
+use cairn_core::tree::Tree;
+use cairn_sign::reviews::{self, Opinions, Shown, Unseen};
+use cairn_sign::session::{Desk, Seen, Session};
 use cairn_sign::signer::{Signer, named_person};
 use cairn_sign::snapshot;
 use cairn_trust::near_miss;
@@ -26,23 +27,24 @@ pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
     with_session(workspace, &args.signer, output, |session| {
         (session.in_toto, session.renew) = (args.in_toto, args.renew);
         let names = workspace.lookup()?.find_all(&args.packages.names)?;
-        if names.is_empty() {
-            sign_sets(workspace, session, what, votes)?;
+        let seen = if names.is_empty() {
+            sign_sets(workspace, session, what, votes, output)?
         } else {
-            let subjects = subject::chosen(session.gate.subjects(), &names)?;
+            let subjects = subject::chosen(session.gate().subjects(), &names)?;
             let opinions = if what.propose || what.review { subjects.iter().collect() } else { Vec::new() };
-            show_unseen(workspace, session, &opinions, what.snapshot)?;
+            let seen = session.show(&opinions, what.snapshot)?;
             for subject in &subjects {
-                sign_one(session, subject, what, votes)?;
+                sign_one(session, subject, what, votes, &seen)?;
             }
-            if session.written == 0 && !what.snapshot {
+            if session.written() == 0 && !what.snapshot {
                 return Err(nothing_built());
             }
-        }
+            seen
+        };
         if what.snapshot {
-            show_snapshot(&session.snapshot(workspace.state()?.read()?)?, output);
+            show_snapshot(&session.snapshot(workspace.state()?.read()?, &seen)?, output);
         } else {
-            workspace.warn_of_expiry(session.gate);
+            workspace.warn_of_expiry(session.gate());
         }
         Ok(())
     })
@@ -58,9 +60,8 @@ pub fn withdraw(workspace: &Workspace, args: &Withdraw, output: Output) -> Resul
             };
             let name = names::find(workspace.tree()?, &repository)
                 .or_else(|unknown| repository.parse().map_err(|_| unknown))?;
-            images.extend(snapshot::versions(session.gate, &name, digest)?);
+            images.extend(snapshot::versions(session.gate(), &name, digest)?);
         }
-        show_unseen(workspace, session, &[], args.undo)?;
         let reason = if args.undo { None } else { Some(visible_line(&args.reason)) };
         show_snapshot(&session.withdraw(&images, reason.as_deref(), workspace.state()?.read()?)?, output);
         if !args.undo {
@@ -79,45 +80,21 @@ fn with_session(
     sign: impl FnOnce(&mut Session<'_>) -> Result<()>,
 ) -> Result<()> {
     let gate = workspace.gate()?;
-    let (trust, now) = match gate.judge() {
-        Ok(judge) => (&judge.trust, judge.now),
+    let judge = match gate.judge() {
+        Ok(judge) => judge,
         Err(why) if workspace.has_team() => return Err(why),
         Err(why) => {
             return Err(Failure { what: "nobody can sign here until a team is set up".to_owned(), ..why });
         }
     };
     let nobody = || Failure::usage("who signs?").hint("add --as PERSON, or set CAIRN_PERSON; cairn key list");
-    let person = named_person(trust, args.person.as_deref().ok_or_else(nobody)?)?;
+    let person = named_person(&judge.trust, args.person.as_deref().ok_or_else(nobody)?)?;
+    let signer = Signer::find(&judge.trust, person, args.ssh_key.as_deref(), judge.now)?;
     let tree = workspace.tree()?;
-    let signed = |subject: &Subject, kind: &str| {
-        let event = json!({"event": "signed", "package": subject.name, "kind": kind, "person": person.id});
-        output.result(&format!("{} {kind} {}", subject.name, person.id), event);
-        let package = &tree.packages[&subject.name];
-        for file in near_miss::stray_files(package) {
-            output.warn(&format!(
-                "{} is part of what you signed; if others lack it, remove it and sign again",
-                package.path_of(file)
-            ));
-        }
-    };
-    let mut session = Session {
-        tree,
-        trust,
-        store: workspace.store()?,
-        signer: Signer::find(trust, person, args.ssh_key.as_deref(), now)?,
-        output: &output,
-        signed: &signed,
-        rebuild: &|record| workspace.build_again(record),
-        confirm: &|why| confirm_lockout(why, output),
-        gate: &gate,
-        sound_inputs: Default::default(),
-        now,
-        in_toto: false,
-        renew: false,
-        written: 0,
-    };
+    let terminal = Terminal { workspace, tree, person: &person.id, consent: args.consent, output };
+    let mut session = Session::new(tree, workspace.store()?, &gate, signer, &output, &terminal)?;
     sign(&mut session)?;
-    output.note(&match session.written {
+    output.note(&match session.written() {
         0 => format!("There is nothing new for {} to sign.", person.id),
         written => format!(
             "{} by {} written: commit signatures/ and snapshots/",
@@ -128,15 +105,38 @@ fn with_session(
     Ok(())
 }
 
-/// Comes before every proposal, review and snapshot.
-fn show_unseen(
-    workspace: &Workspace,
-    session: &Session<'_>,
-    opinions: &[&Subject],
-    snapshot: bool,
-) -> Result<()> {
-    let changes = reviews::changes(session.gate, opinions, if snapshot { &Platform::ALL } else { &[] })?;
-    confirm_changes(workspace, &session.signer.person.id, &changes)
+struct Terminal<'a> {
+    workspace: &'a Workspace,
+    tree: &'a Tree,
+    person: &'a str,
+    consent: Consent,
+    output: Output,
+}
+
+impl Desk for Terminal<'_> {
+    fn confirm_changes(&self, changes: &[Unseen<'_>]) -> Result<()> {
+        confirm_changes(self.workspace, changes, self.consent)
+    }
+
+    fn confirm_lockout(&self, why: &str) -> Result<()> {
+        confirm_lockout(why, self.consent, self.output)
+    }
+
+    fn rebuild(&self, record: &BuildRecord) -> Result<()> {
+        self.workspace.build_again(record)
+    }
+
+    fn signed(&self, subject: &Subject, kind: &str) {
+        let event = json!({"event": "signed", "package": subject.name, "kind": kind, "person": self.person});
+        self.output.result(&format!("{} {kind} {}", subject.name, self.person), event);
+        let package = &self.tree.packages[&subject.name];
+        for file in near_miss::stray_files(package) {
+            self.output.warn(&format!(
+                "{} is part of what you signed; if others lack it, remove it and sign again",
+                package.path_of(file)
+            ));
+        }
+    }
 }
 
 fn sign_sets(
@@ -144,49 +144,53 @@ fn sign_sets(
     session: &mut Session<'_>,
     what: &StatementKinds,
     votes: bool,
-) -> Result<()> {
+    output: Output,
+) -> Result<Seen> {
     if what.settle.is_some() {
         return Err(
             Failure::usage("name the package that this is about").suggest("sign --settle DIGEST NAME")
         );
     }
-    let (gate, me) = (session.gate, &session.signer.person.id);
+    let (gate, me) = (session.gate(), session.person());
     let Opinions { proposals, reviews, unread } =
-        Opinions::choose(gate, me, &Shown::read(session.store), what.propose, what.review);
-    let has_nothing_to_sign = proposals.is_empty() && reviews.is_empty() && !unread.is_empty();
-    if !has_nothing_to_sign {
-        show_unseen(workspace, session, &[&proposals[..], &reviews].concat(), what.snapshot)?;
-    }
-    if what.propose {
-        session.propose_all(&proposals)?;
-    }
-    if what.review {
-        session.review_all(&reviews)?;
-    }
+        Opinions::choose(gate, me, &Shown::read(workspace.store()?), what.propose, what.review);
     if let due @ 1.. = unread.iter().filter(|subject| reviews::lacks_review(gate, subject)).count() {
         let packages = count(due, "package");
-        session.output.note(&format!(
+        output.note(&format!(
             "Left out, because cairn review has not shown the current definition: {packages}"
         ));
     }
-    if has_nothing_to_sign {
+    if proposals.is_empty() && reviews.is_empty() && !unread.is_empty() {
         return Err(Failure::usage("cairn review has shown nothing that you could sign")
             .suggest(format!("review --as {me}")));
     }
-    if votes && session.vote_all()? == 0 && session.written == 0 {
+    let seen = session.show(&[&proposals[..], &reviews].concat(), what.snapshot)?;
+    if what.propose {
+        session.propose_all(&proposals, &seen)?;
+    }
+    if what.review {
+        session.review_all(&reviews, &seen)?;
+    }
+    if votes && session.vote_all()? == 0 && session.written() == 0 {
         return Err(nothing_built());
     }
-    Ok(())
+    Ok(seen)
 }
 
-fn sign_one(session: &mut Session<'_>, subject: &Subject, what: &StatementKinds, votes: bool) -> Result<()> {
+fn sign_one(
+    session: &mut Session<'_>,
+    subject: &Subject,
+    what: &StatementKinds,
+    votes: bool,
+    seen: &Seen,
+) -> Result<()> {
     match &what.settle {
         Some(image) => session.settle(subject, image)?,
         None if what.propose && what.review => {
             return Err(Failure::usage("whoever proposes a package cannot review it"));
         }
-        None if what.propose => session.propose(subject)?,
-        None if what.review => session.review(subject)?,
+        None if what.propose => session.propose(subject, seen)?,
+        None if what.review => session.review(subject, seen)?,
         None => {}
     }
     if votes { session.vote(subject) } else { Ok(()) }
@@ -200,5 +204,5 @@ fn nothing_built() -> Failure {
 
 fn show_snapshot(Snapshot { number, entries, .. }: &Snapshot, output: Output) {
     let event = json!({"event": "snapshot", "number": number, "images": entries.len()});
-    output.result(&format!("snapshot {number} ({} images)", entries.len()), event);
+    output.result(&format!("snapshot {number} ({})", count(entries.len(), "image")), event);
 }

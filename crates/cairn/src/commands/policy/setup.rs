@@ -3,7 +3,7 @@
 
 use crate::args::Setup;
 use crate::output::Output;
-use crate::output::prompt::{ask, confirm, show_proposed};
+use crate::output::prompt::{ask, confirm_root, show_proposed};
 use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::text::count;
@@ -68,10 +68,17 @@ fn answers(workspace: &Workspace, args: &Setup) -> Result<Answers> {
                 .ok_or_else(|| Failure::usage("a team has 2 to 100 people"))?,
         );
     }
-    if repository.is_none() && !workspace.root()?.join("trust/policy.toml").exists() {
+    let has_policy = workspace.root()?.join("trust/policy.toml").exists();
+    if repository.is_none() && !has_policy {
         let answer =
             ask(&format!("Under which name will images be published (HOST/PATH)? [{DEFAULT_REPOSITORY}]"))?;
         repository = answer.map(|name| if name.is_empty() { DEFAULT_REPOSITORY.to_owned() } else { name });
+    }
+    // Without a terminal, the defaults have to be asked for.
+    if !has_policy && (people.is_none() || repository.is_none()) {
+        let question =
+            format!("Use the defaults ({DEFAULT_PEOPLE} people, {DEFAULT_REPOSITORY}) for what is missing?");
+        args.consent.agree(&question, Failure::usage("--people or --repository is missing"))?;
     }
     let invalid = |why: Failure| Failure {
         hints: why.hints,
@@ -126,19 +133,12 @@ fn sign(workspace: &Workspace, mut proposal: Proposal, args: &Setup, output: Out
     if is_new {
         proposal.check_names()?;
     }
-    let is_confirmed = confirm(workspace.root()?, &proposal, &root, args.yes)?;
-    let needs_confirmation = !proposal.is_first_ceremony() && proposal.changes_trust(&root);
-    if needs_confirmation && !is_confirmed {
-        return Err(Failure::usage(
-            "trust/ has changed, and there is no terminal to confirm that; nothing was signed",
-        )
-        .hint(format!("read the changes above, then: cairn policy setup {me} --yes")));
-    }
+    let seen = confirm_root(workspace.root()?, &proposal, &root, args.consent)?;
     if is_new {
         proposal.propose(&root)?;
         show_proposed(&root, output);
     }
-    proposal.sign(&root, proposal.person(me)?, args.ssh.as_deref())?;
+    proposal.sign(seen, proposal.person(me)?, args.ssh.as_deref())?;
     let event = json!({"event": "root-signed", "version": root.version, "person": me});
     output.result(&format!("{me} signed root {}", root.version), event);
     Ok(())
