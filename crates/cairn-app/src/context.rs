@@ -3,17 +3,15 @@
 mod outputs;
 
 use std::collections::BTreeSet;
-use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
-use cairn_core::digest::Digest;
-use cairn_core::tree::{FileKind, Package};
+use cairn_core::tree::Package;
 use cairn_fetch::git::Git;
 
 pub use outputs::Outputs;
 
-/// What in the context gives a secret away, or would give others or Docker another result.
-pub fn warnings(package: &Package, secrets: &[Digest]) -> Vec<String> {
+/// What in the context would give others or Docker another result.
+pub fn warnings(package: &Package) -> Vec<String> {
     let mut warnings = Vec::new();
     let Some(application) = &package.application else { return warnings };
     if package.files.iter().any(|file| Path::new(&file.path).starts_with(".git")) {
@@ -24,23 +22,6 @@ pub fn warnings(package: &Package, secrets: &[Digest]) -> Vec<String> {
         let names = list(&application.unlisted);
         warnings
             .push(format!("cairn leaves {names} out of the context; for Docker to do so, use .dockerignore"));
-    }
-    // With a strict umask all files are private, the Dockerfile too, and their modes say nothing.
-    let is_public =
-        |path: &str| std::fs::metadata(path).is_ok_and(|meta| meta.permissions().mode() & 0o004 != 0);
-    if !application.exposed.is_empty() && is_public(&package.recipe.path) {
-        warnings.push(format!(
-            "private files become readable for all in the image: {}. Use COPY --chmod=600, or .dockerignore",
-            list(&application.exposed)
-        ));
-    }
-    for file in &package.files {
-        if matches!(&file.kind, FileKind::File { digest, .. } if secrets.contains(digest)) {
-            warnings.push(format!(
-                "the build copies {}, which holds a secret: add it to .dockerignore",
-                file.path
-            ));
-        }
     }
     warnings
 }
@@ -61,7 +42,7 @@ pub fn untracked_warning(package: &Package) -> Option<String> {
 }
 
 /// The files below `dir` that git tracks, and their directories. `None` outside a repository.
-fn tracked(dir: &Path) -> Option<BTreeSet<String>> {
+pub(crate) fn tracked(dir: &Path) -> Option<BTreeSet<String>> {
     let listing = Git::Clone(dir).run(&["ls-files", "-z", "--recurse-submodules"]).ok()?;
     Some(String::from_utf8_lossy(&listing).split('\0').flat_map(prefixes).map(str::to_owned).collect())
 }
@@ -75,7 +56,7 @@ fn untracked<'a>(inputs: impl Iterator<Item = &'a str>, tracked: &BTreeSet<Strin
 }
 
 /// `a`, `a/b` and `a/b/c` for `a/b/c`.
-fn prefixes(path: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn prefixes(path: &str) -> impl Iterator<Item = &str> {
     path.match_indices('/').map(|(end, _)| &path[..end]).chain([path])
 }
 

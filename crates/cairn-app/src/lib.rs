@@ -12,4 +12,5 @@ pub mod context;
 pub mod images;
 pub mod load;
 pub mod output;
+pub mod private;
 pub mod unused;

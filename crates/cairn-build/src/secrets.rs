@@ -6,7 +6,6 @@ use std::io::{self, Read, Write};
 use std::os::fd::AsRawFd;
 use std::{env, fmt};
 
-use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::SecretMount;
 use cairn_sandbox as sandbox;
@@ -48,9 +47,10 @@ impl Secrets {
         options.iter().map(read).collect::<Result<_>>().map(Secrets)
     }
 
-    /// The hashes of the values, by which a file that holds one can be recognized.
-    pub fn digests(&self) -> Vec<Digest> {
-        self.0.values().filter(|value| !value.is_empty()).map(|value| Digest::of(value)).collect()
+    /// Each ID with its value, unless that is blank.
+    pub fn values(&self) -> impl Iterator<Item = (&str, &[u8])> {
+        let all = self.0.iter().map(|(id, value)| (id.as_str(), value.as_slice()));
+        all.filter(|(_, value)| !value.trim_ascii().is_empty())
     }
 
     /// Gives a command the secrets that it mounts. Its log hides all of them.

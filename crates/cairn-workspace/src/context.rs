@@ -2,17 +2,28 @@
 
 use crate::Workspace;
 use cairn_app::context::{self, Outputs};
-use cairn_app::load;
+use cairn_app::{load, private};
+use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use cairn_core::tree::{FileKind, Name, Package};
 use cairn_fetch::git::Git;
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 impl Workspace {
     /// Keeps files that this command is about to write out of the application's context, now and later.
     pub fn note_outputs(&self, paths: impl IntoIterator<Item = PathBuf>) -> Result<()> {
         self.outputs().map_or(Ok(()), |outputs| outputs.add(paths))
+    }
+
+    /// Call this before an application's image is recorded or written.
+    pub fn refuse_private_data(&self, image: &Digest) -> Result<()> {
+        let Some(application) = self.application() else { return Ok(()) };
+        let places =
+            application.contexts.iter().filter_map(|given| Some(Path::new(given.split_once('=')?.1)));
+        let directories: Vec<&Path> = places.filter(|place| place.is_dir()).collect();
+        let package = &self.tree()?.packages[&application.name];
+        private::check(self.store()?, package, &directories, self.secrets()?, image)
     }
 
     pub(crate) fn outputs(&self) -> Option<Outputs<'_>> {

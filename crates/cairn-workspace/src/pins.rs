@@ -75,10 +75,7 @@ impl Workspace {
     pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<Vec<Name>> {
         let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
         let packages = || order.iter().map(|node| &tree.packages[&node.name]);
-        let secrets = self.secrets()?.digests();
-        packages()
-            .flat_map(|package| context::warnings(package, &secrets))
-            .for_each(|warning| self.ui.warn(&warning));
+        packages().flat_map(context::warnings).for_each(|warning| self.ui.warn(&warning));
         let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
         let judged = verdicts::judge(&from, self.settings()?, packages())?;
         let mut permits = BTreeMap::new();

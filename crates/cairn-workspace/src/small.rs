@@ -70,6 +70,10 @@ impl Workspace {
         Ok(())
     }
 
+    pub fn refuse_private_data(&self, _: &Digest) -> Result<()> {
+        Ok(())
+    }
+
     pub fn warn_of_untracked_files(&self) -> bool {
         false
     }

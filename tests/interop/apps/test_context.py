@@ -68,23 +68,15 @@ class Context(ApplicationTest):
         self.assertTrue((self.files() / "vendor/a").exists())
 
     def test_untracked_files_are_named_before_they_are_recorded(self) -> None:
-        self.write(".gitignore", ".env")
-        self.write(".env", "PASSWORD=example")
+        self.write(".gitignore", "notes")
+        self.write("notes", "To do")
         self.write(".dockerignore", ".git")
         self.call("sh", "-c", "git init -q && git add .")
         for command in ["build", "--update"], ["reproduce", "--with=none"], ["lint"]:
-            self.assertIn("no clone can repeat it: .env.", self.cairn(*command, "."))
+            self.assertIn("no clone can repeat it: notes.", self.cairn(*command, "."))
         self.assertIn("Checked app/main: 1 warning", self.cairn("lint", "."))
-        self.write(".dockerignore", ".git\n.env")
+        self.write(".dockerignore", ".git\nnotes")
         self.assertNotIn("does not track", self.cairn("build", "--update", "."))
-
-    def test_a_key_does_not_silently_become_public(self) -> None:
-        self.write("key", "example").chmod(0o600)
-        said = self.cairn("build", "--secret=id=key", ".")
-        self.assertIn("readable for all in the image: key.", said)
-        self.assertIn("copies key, which holds a secret", said)
-        self.write("Dockerfile", "FROM scratch\nCOPY --chmod=600 key /\n")
-        self.assertNotIn("Warning", self.cairn("build", "."))
 
     def test_a_development_servers_socket_is_left_out(self) -> None:
         self.call("python3", "-c", "import socket; socket.socket(socket.AF_UNIX).bind('socket')")

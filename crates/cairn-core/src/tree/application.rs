@@ -14,7 +14,8 @@ use crate::containerfile::ignore::Patterns;
 use crate::containerfile::{self, Recipe};
 use crate::digest::Digest;
 use crate::image::Config;
-use crate::plan::{self, ImageRef, Needs, Plan};
+use crate::path::clean;
+use crate::plan::{self, CopyFrom, ImageRef, Needs, Op, Plan};
 use crate::platform::Platform;
 use crate::text;
 
@@ -43,8 +44,10 @@ pub struct Application {
     pub hidden: Patterns,
     /// cairn's own files that it leaves out although the ignore file does not, and that Docker would copy.
     pub unlisted: Vec<String>,
-    /// Files that not everybody may read, although everybody can read their copies.
-    pub exposed: Vec<String>,
+    /// The ignore file that counts. It need not exist.
+    pub ignore_file: PathBuf,
+    /// The sources of all `COPY` and `ADD` lines, and whether each is in another stage or context.
+    copied: Vec<(String, bool)>,
     /// The lock file that each name such as `cargo-lock` stands for.
     pub locks: BTreeMap<String, String>,
     /// The pins that some stage uses on the target platform. The others may be amd64 images in any build.
@@ -100,7 +103,7 @@ pub fn records(dir: &Path) -> Vec<&'static str> {
 pub fn named_context(dir: &Path, cache: &StatCache) -> Result<Vec<FileEntry>, Error> {
     let (path, text) = load::ignore_text(dir)?.unwrap_or_default();
     let hidden = Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path, bad })?;
-    Ok(load::context(dir, &hidden, Some(&Reach::new(["/"])), cache)?.files)
+    load::context(dir, &hidden, Some(&Reach::new(["/"])), cache)
 }
 
 impl Tree {
@@ -118,18 +121,18 @@ impl Tree {
         let (plan, mut reach) = outline(&recipe, &args).map_err(invalid)?;
         reach.add(locks.values());
         let mut application = Application::read(&dir, Path::new(&recipe.path), &reach, locks, outputs)?;
-        let mut context = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+        let mut files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
         // COPY follows a link that it names, and that may lead anywhere in the context.
-        if context
-            .files
-            .iter()
-            .any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path))
-        {
+        if files.iter().any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path)) {
             reach = Reach::new(["/"]);
-            context = load::context(&dir, &application.hidden, Some(&reach), cache)?;
+            files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
         }
-        let copied = Reach::without_chmod(&plan);
-        application.exposed = context.private.into_iter().filter(|path| copied.includes(path)).collect();
+        for step in plan.stages.iter().flat_map(|stage| &stage.steps) {
+            if let Op::Copy(copy) = &step.op {
+                let is_elsewhere = copy.from != CopyFrom::Context;
+                application.copied.extend(copy.sources.iter().map(|source| (source.clone(), is_elsewhere)));
+            }
+        }
         application.target_pins = target_pins(&recipe, &plan);
         let path = Path::new(&recipe.path);
         let containerfile = FileEntry {
@@ -145,7 +148,7 @@ impl Tree {
             name: name.clone(),
             dir,
             containerfile,
-            files: context.files,
+            files,
             settings,
             needs: Needs::of(&recipe, &plan),
             recipe: recipe.into(),
@@ -161,6 +164,14 @@ impl Tree {
 }
 
 impl Application {
+    /// Whether an instruction copies this file of a context by its name, perhaps from an earlier stage.
+    pub fn names(&self, path: &str) -> bool {
+        self.copied.iter().any(|(source, is_elsewhere)| {
+            let source = clean(source);
+            source.trim_start_matches('/') == path || *is_elsewhere && Path::new(&source).ends_with(path)
+        })
+    }
+
     fn read(
         dir: &Path,
         file: &Path,
@@ -171,7 +182,7 @@ impl Application {
         let own = format!("{}.dockerignore", file.file_name().unwrap_or_default().to_string_lossy());
         let (path, text) = match read_text(file.parent().unwrap_or(dir), &own)? {
             Some(text) => (file.with_file_name(own), text),
-            None => load::ignore_text(dir)?.unwrap_or_default(),
+            None => load::ignore_text(dir)?.unwrap_or((dir.join(".dockerignore"), String::new())),
         };
         let parse =
             |text: &str| Patterns::ignore_file(text).map_err(|bad| Error::Ignore { path: path.clone(), bad });
@@ -180,7 +191,14 @@ impl Application {
         let patterns: Vec<String> = unlisted.iter().map(|path| literal_pattern(path)).collect();
         let (ignored, hidden) = (parse(&text)?, parse(&format!("{text}\n{}", patterns.join("\n")))?);
         unlisted.retain(|name| reach.includes(name) && !ignored.fit(name) && dir.join(name).exists());
-        Ok(Application { hidden, unlisted, exposed: Vec::new(), locks, target_pins: Vec::new() })
+        Ok(Application {
+            hidden,
+            unlisted,
+            ignore_file: path,
+            copied: Vec::new(),
+            locks,
+            target_pins: Vec::new(),
+        })
     }
 }
 
@@ -195,7 +213,7 @@ fn target_pins(recipe: &Recipe, plan: &Plan) -> Vec<Digest> {
 }
 
 /// The line of an ignore file that matches only this path.
-fn literal_pattern(path: &str) -> String {
+pub fn literal_pattern(path: &str) -> String {
     let escaped = |c: char| if "\\*?[]!#".contains(c) { format!("\\{c}") } else { c.to_string() };
     path.chars().map(escaped).collect()
 }

@@ -284,7 +284,7 @@ fn load_package(name: &Name, dir: &Path, args: &Arguments, cache: &StatCache) ->
         let almost = ALMOST.iter().find(|name| dir.join(name).is_file());
         return Err(Error::NoRecipe { path: dir.to_owned(), almost: almost.map(ToString::to_string) });
     };
-    let files = context(dir, &ignore_file(dir)?, None, cache)?.files;
+    let files = context(dir, &ignore_file(dir)?, None, cache)?;
     let (dir, shared) = (dir.to_owned(), args.args.clone());
     let package = Package {
         name: name.clone(),
@@ -379,25 +379,17 @@ pub(super) fn ignore_text(dir: &Path) -> Result<Option<(PathBuf, String)>, Error
     Ok(found.map(|(name, text)| (dir.join(name), text)))
 }
 
-pub(super) struct Context {
-    pub files: Vec<FileEntry>,
-    /// The paths of those that not everybody may read.
-    pub private: Vec<String>,
-}
-
 /// The files of a package, or with `reach` those of an application, sorted.
 pub(super) fn context(
     dir: &Path,
     ignore: &Patterns,
     reach: Option<&Reach>,
     cache: &StatCache,
-) -> Result<Context, Error> {
-    let mut walk =
-        Walk { root: dir, ignore, reach, cache, files: Vec::new(), private: Vec::new(), bytes: 0, work: 0 };
+) -> Result<Vec<FileEntry>, Error> {
+    let mut walk = Walk { root: dir, ignore, reach, cache, files: Vec::new(), bytes: 0, work: 0 };
     walk.directory(dir, "", 0)?;
     walk.files.sort_by(|a, b| a.path.cmp(&b.path));
-    walk.private.sort();
-    Ok(Context { files: walk.files, private: walk.private })
+    Ok(walk.files)
 }
 
 /// Collects the context of one package.
@@ -407,7 +399,6 @@ struct Walk<'a> {
     reach: Option<&'a Reach>,
     cache: &'a StatCache,
     files: Vec<FileEntry>,
-    private: Vec<String>,
     /// The size of all files.
     bytes: u64,
     /// What it took to compare paths with patterns.
@@ -480,9 +471,6 @@ impl Walk<'_> {
             self.bytes = self.bytes.saturating_add(meta.len());
             if self.bytes > MAX_BYTES {
                 return self.too_large("files of more than 16 GiB; fetch large ones by ADD --checksum");
-            }
-            if meta.permissions().mode() & 0o004 == 0 {
-                self.private.push(path.clone());
             }
             self.files.push(file(path, disk, &meta, self.cache)?);
         } else if meta.is_symlink() {

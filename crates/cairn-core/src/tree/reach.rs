@@ -35,16 +35,6 @@ impl Reach {
         Reach::new(sources)
     }
 
-    /// What `COPY` and `ADD` take without `--chmod`.
-    pub(super) fn without_chmod(plan: &Plan) -> Reach {
-        Reach::new(plan.stages.iter().flat_map(|stage| &stage.steps).flat_map(|step| match &step.op {
-            Op::Copy(copy) if copy.from == CopyFrom::Context && copy.chmod.is_none() => {
-                copy.sources.as_slice()
-            }
-            _ => &[],
-        }))
-    }
-
     /// Whether a source has `path` in it letter for letter, and not only through a wildcard.
     pub(super) fn spells_out(&self, path: &str) -> bool {
         let parts: Vec<String> = path.split('/').map(str::to_owned).collect();

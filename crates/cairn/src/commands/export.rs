@@ -23,6 +23,7 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
     let built = engine.build(targets)?;
     let built = built.iter().find(|b| b.record.name == name).expect("a target is among what was built");
+    workspace.refuse_private_data(&built.record.image)?;
     let reference = format!("{name}:{}", layout::tag(&built.record.version));
     let registry = if args.local { layout::LOCAL } else { "" };
     let (image, file) = (built.record.image, args.file.display());

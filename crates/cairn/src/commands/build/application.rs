@@ -33,7 +33,15 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
     engine.targets.extend(targets.iter().cloned());
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
-    let built = &engine.build(targets)?[0];
+    // An attempt neither compares nor records, so a refused image leaves no trace in digests/.
+    let attempt = engine.attempt(targets)?;
+    if let Some((_, error)) = attempt.failed.into_iter().next() {
+        return Err(error.into());
+    }
+    let built = &attempt.built[0];
+    workspace.refuse_private_data(&built.record.image)?;
+    (engine.options.no_cache, engine.options.rebuild) = (false, false);
+    engine.build(targets)?;
     for to in &destinations {
         write(workspace, &built.record, &args.outputs.tag, to)?;
     }
