@@ -17,7 +17,7 @@ use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
 use std::collections::BTreeMap;
 use std::fs;
 
-/// `hex0`, the program that docs/bootstrap/hex0.md explains byte by byte.
+/// `hex0`, the program that packages/bootstrap/stage0/hex0.hex0 explains byte by byte.
 const SEED: &str = "f9da99bcfe554fcd609eaeb8ccb7b60dbed2ab6cd494049f1a9173a495455700";
 
 /// How a line of `opaque` begins its reason, before a colon and in any case, if the file gets into the image.

@@ -30,16 +30,16 @@ class Links(unittest.TestCase):
                     if anchor:
                         self.assertIn(anchor, anchors(target))
 
-    def test_the_index_lists_every_guide_and_reference_page(self) -> None:
-        pages = {page.resolve() for page in PAGES if page.parent.name in ("guides", "reference")}
+    def test_the_index_lists_every_page(self) -> None:
+        pages = {page.resolve() for page in PAGES if page.parent.name in ("bootstrap", "guides", "images", "reference")}
         self.assertEqual(pages - {target for target, _ in links(INDEX)}, set())
 
-    def test_a_page_that_a_package_names_exists_or_is_in_the_index(self) -> None:
+    def test_a_page_that_a_package_names_exists(self) -> None:
         files = [file for file in CHECKOUT.glob("packages/**/*") if file.is_file() and file.suffix != ".patch"]
         named = {path.decode() for file in files for path in re.findall(rb"docs/[a-z0-9/-]+\.md", file.read_bytes())}
         self.assertTrue(named)
         for path in named:
-            self.assertTrue((CHECKOUT / path).exists() or f"`{path}`" in INDEX.read_text(), path)
+            self.assertTrue((CHECKOUT / path).exists(), path)
 
     def test_a_page_and_heading_that_a_message_names_exist(self) -> None:
         lines = [line for file in CHECKOUT.glob("crates/**/*.rs") for line in file.read_text().splitlines()]
