@@ -76,7 +76,6 @@ struct Cache {
     current: RefCell<BTreeMap<Name, Rc<Verdict>>>,
     older: RefCell<BTreeMap<(Name, Digest), Rc<Verdict>>>,
     versions: RefCell<BTreeMap<Name, Rc<[Question]>>>,
-    whole_snapshots: RefCell<BTreeMap<i64, bool>>,
 }
 
 impl Gate {

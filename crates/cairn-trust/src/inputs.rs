@@ -22,6 +22,11 @@ pub fn text(evidence: &Evidence, definition: &Digest) -> Option<String> {
     String::from_utf8(bytes).ok().filter(|text| Digest::of(text.as_bytes()) == *definition)
 }
 
+/// Why an image without its text is refused.
+pub(crate) fn missing(definition: &Digest) -> String {
+    format!("its inputs are not known: its team must restore {}", path(definition))
+}
+
 /// The package that a definition belongs to, if its text is there.
 pub fn package_of(evidence: &Evidence, definition: &Digest) -> Option<Name> {
     text(evidence, definition)?.lines().nth(1)?.strip_prefix("package ")?.parse().ok()

@@ -44,7 +44,7 @@ class Chain(unittest.TestCase):
         self.assertTrue(world.skopeo_takes(f"{TOP}:2_rc1"))
         self.assertEqual(second_verifier(world, TOP, "2~rc1"), "accepted\n")
         shutil.rmtree(world.tree / "signatures/definitions")
-        self.assertEqual(world.verdict(f"top@{old}"), "replaced")
+        self.assertEqual(world.verdict(f"top@{old}"), "refused")
 
     def test_a_disputed_version_stays_rejected_after_the_next_release(self) -> None:
         world = World(signed())

@@ -5,7 +5,7 @@ use crate::history::{History, listed};
 use crate::inputs;
 use crate::judge::{Judge, entry};
 use crate::quorum::Question;
-use crate::statement::{Entry, Snapshot, Statement};
+use crate::statement::{Snapshot, Statement};
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
@@ -128,12 +128,8 @@ impl Gate {
                     self.verdict_on(name, image)
                 });
             }
-            None if self.is_wholly_trusted(judge, history, last) => {}
-            None => {
-                let why =
-                    format!("its inputs are not known, and not all of snapshot {} is trusted", last.number);
-                verdict.lower(Status::Refused, why);
-            }
+            // The text is not signed, so a site could leave it out to hide a withdrawn input.
+            None => verdict.lower(Status::Refused, inputs::missing(&version.definition)),
         }
         // An older image may have known faults, so it never passes for the current one.
         if verdict.is_trusted() {
@@ -147,20 +143,5 @@ impl Gate {
             verdict.lower(Status::Replaced, why);
         }
         verdict
-    }
-
-    /// Whether a snapshot leaves nothing out and all of its images still pass. Then so do the inputs of each.
-    fn is_wholly_trusted(&self, judge: &Judge, history: &History, snapshot: &Snapshot) -> bool {
-        let passes = |entry: &Entry| {
-            Question::about(entry, judge.now).is_some_and(|question| {
-                history
-                    .withdrawal(&judge.trust.evidence, &question.name, &entry.platform, snapshot.number)
-                    .is_none()
-                    && judge.judge_older(&question).is_trusted()
-            })
-        };
-        // A snapshot leaves out what is objected to, and that may have been an input of this image.
-        let check = || snapshot.objections.is_empty() && snapshot.entries.iter().all(passes);
-        *self.cache.whole_snapshots.borrow_mut().entry(snapshot.number).or_insert_with(check)
     }
 }

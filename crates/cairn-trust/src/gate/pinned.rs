@@ -6,12 +6,10 @@ use crate::history::History;
 use crate::inputs;
 use crate::pins::{self, Pin};
 use crate::statement::Entry;
-use crate::subject::Subject;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::Name;
-use cairn_core::tree::application::GROUP;
 use std::collections::BTreeMap;
 
 /// How a gate reaches the publishers of the base images that its releases pin.
@@ -68,13 +66,6 @@ impl Gate {
     /// Every pin of every released definition, on all platforms.
     fn released_pins(&self) -> Vec<(Entry, ReleasedPin)> {
         let Ok(judge) = &self.judge else { return Vec::new() };
-        let mut subjects = self.platforms().flat_map(Gate::subjects).peekable();
-        let may_pin =
-            |subject: &Subject| subject.name.group() == GROUP || subject.text.contains("\npublisher ");
-        // A package tree that pins nothing need not read its history.
-        if subjects.peek().is_some() && !subjects.any(may_pin) {
-            return Vec::new();
-        }
         let entries = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
         let mut all = Vec::new();
         for (definition, entry) in BTreeMap::from_iter(entries.map(|entry| (entry.definition, entry))) {

@@ -2,7 +2,7 @@
 
 use crate::team::*;
 use cairn_trust::inputs;
-use cairn_trust::statement::{Objection, Snapshot, Statement};
+use cairn_trust::statement::{Snapshot, Statement};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status::{self, *};
 
@@ -85,25 +85,14 @@ fn an_older_image_inherits_from_the_inputs_that_it_had() {
 }
 
 #[test]
-fn without_the_text_of_its_definition_an_image_needs_its_whole_snapshot() {
-    let (team, [base, top]) = updated();
+fn without_the_text_of_its_definition_an_image_is_refused_until_it_is_restored() {
+    let (team, [_, top]) = updated();
     team.remove(&inputs::path(&top.definition));
+    for gate in [team.gate(), team.client()] {
+        assert_verdict(&gate.verdict_on(&top.name, image("top 1")), Refused, &inputs::path(&top.definition));
+    }
+    team.write(&inputs::path(&top.definition), top.text.as_bytes());
     assert_eq!(old_top(&team), Replaced);
-    team.withdraw("eve", &base);
-    assert_verdict(&team.gate().verdict_on(&top.name, image("top 1")), Refused, "its inputs are not known");
-}
-
-#[test]
-fn a_snapshot_with_an_objection_may_have_left_out_an_input() {
-    let mut team = Team::new().with_packages();
-    let (base, top) = (team.subject(BASE), team.subject(TOP));
-    team.endorse(&top);
-    let objections = vec![Objection::withdrawal(&entry(&base), "a leak")];
-    team.sign_snapshot(&TWO, Snapshot { entries: vec![entry(&top)], objections, ..team.snapshot(1) });
-    team.update();
-    team.release(2);
-    team.remove(&inputs::path(&top.definition));
-    assert_eq!(old_top(&team), Refused);
 }
 
 #[test]

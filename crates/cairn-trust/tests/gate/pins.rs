@@ -131,6 +131,20 @@ fn an_application_that_pins_nothing_any_more_still_has_its_older_releases_checke
 }
 
 #[test]
+fn a_site_cannot_hide_a_withdrawn_base_by_leaving_out_the_text_of_a_definition() {
+    let base = Team::released();
+    let mut app = application(&base, PINNED, image("top 1"));
+    let first = app.subject(APP);
+    app.add(APP, SCRATCH, "app 2");
+    app.release(2);
+    base.withdraw("eve", &base.subject(TOP));
+    let mut bundle = app.bundle();
+    bundle.files.remove(&cairn_trust::inputs::path(&first.definition));
+    let gate = app.download(&bundle).expect("a gate").follow_pins(&sites([("base.example", &base)]));
+    assert_verdict(&gate.verdict_on(&name(APP), image("app 1")), Refused, "its inputs are not known");
+}
+
+#[test]
 fn a_report_about_the_current_release_spares_older_ones_on_a_good_base() {
     let base = Team::released();
     let mut app = application(&base, "base.example/core/base", image("base 1"));

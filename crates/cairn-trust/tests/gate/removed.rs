@@ -138,18 +138,6 @@ fn a_package_that_is_left_out_for_an_objection_to_it_keeps_its_older_images() {
 }
 
 #[test]
-fn an_old_removal_may_have_withdrawn_an_input_that_is_not_known() {
-    for (is_explained, status) in [(true, Replaced), (false, Refused)] {
-        let first_top = Team::released().subject(TOP);
-        let (team, removal) = without_base();
-        let objections = if is_explained { vec![removal] } else { Vec::new() };
-        team.sign_snapshot(&TWO, Snapshot { objections, ..team.snapshot(3) });
-        team.remove(&inputs::path(&first_top.definition));
-        assert_eq!(team.gate().verdict_on(&name(TOP), image("top 1")).status(), status);
-    }
-}
-
-#[test]
 fn restoring_a_removed_package_is_no_rollback() {
     let (mut team, removal) = without_base();
     team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
