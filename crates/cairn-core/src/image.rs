@@ -23,8 +23,7 @@ pub use read::{Error, MAX_DOCUMENT, MAX_LAYERS, config_of, read, read_foreign_co
 pub(crate) use write::platform;
 pub use write::{Assembled, assemble, assemble_on, index};
 
-/// Media type of a manifest.
-pub const MANIFEST_TYPE: &str = "application/vnd.oci.image.manifest.v1+json";
+pub use crate::index::MANIFEST_TYPE;
 /// Media type of a config.
 pub const CONFIG_TYPE: &str = "application/vnd.oci.image.config.v1+json";
 /// Media type of the only kind of layer there is: an uncompressed tar.

@@ -18,6 +18,8 @@ mod import;
 
 pub use import::import;
 
+pub use crate::name::tag;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::{self, Read, Write};
@@ -289,18 +291,6 @@ impl<R: Read> Read for Hashing<R> {
         let read = self.inner.read(buffer)?;
         self.hasher.update(&buffer[..read]);
         Ok(read)
-    }
-}
-
-/// The tag of a version: `latest` if it is empty, and `_` for each character that a tag cannot have.
-/// A version of more than 128 characters is cut, and ends in a part of its hash.
-pub fn tag(version: &str) -> String {
-    let allowed = |at: usize, c: char| c.is_ascii_alphanumeric() || at > 0 && matches!(c, '.' | '-');
-    let tag: String = version.char_indices().map(|(at, c)| if allowed(at, c) { c } else { '_' }).collect();
-    match tag.len() {
-        0 => "latest".to_owned(),
-        1..=128 => tag,
-        _ => format!("{tag:.111}-{:.16}", Digest::of(version.as_bytes()).hex()),
     }
 }
 

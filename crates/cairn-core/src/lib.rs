@@ -5,31 +5,22 @@
 //! cache of file hashes look at the clock.
 #![forbid(unsafe_code)]
 
-pub mod atomic;
 #[cfg(feature = "date")]
 pub mod branches;
 pub mod containerfile;
-#[cfg(feature = "date")]
-pub mod date;
-pub mod digest;
 pub mod digests;
-pub mod failure;
 pub mod graph;
-pub mod hint;
 pub mod image;
-pub mod index;
-pub mod json;
 pub mod layout;
-pub mod name;
-pub mod parallel;
 mod path;
 pub mod plan;
-pub mod platform;
 pub mod ports;
-pub mod reference;
-pub mod report;
 pub mod store;
 pub mod tar;
-pub mod text;
 pub mod tree;
-pub mod url;
+
+#[cfg(feature = "date")]
+pub use cairn_format::date;
+pub use cairn_format::{
+    atomic, digest, failure, hint, index, json, name, parallel, platform, reference, report, text, url,
+};

@@ -1,7 +1,7 @@
 //! Text that somebody else wrote: read whatever program saved it, shown so that it stays text.
 //!
 //! ```
-//! use cairn_core::text;
+//! use cairn_format::text;
 //! assert_eq!(text::visible("a\nb\x1b[2J\u{202e}c"), "a\nb\\u{1b}[2J\\u{202e}c");
 //! assert_eq!(text::visible_line(b"x\ntrusted\xff"), "x\\ntrusted\\xff");
 //! assert_eq!(text::decode(b"\xef\xbb\xbfa"), Ok("a"));
@@ -127,7 +127,7 @@ pub fn is_visible(c: char) -> bool {
 ///
 /// Rust's own escaping draws the same line, so its table is used; behind another character
 /// it does not escape combining marks.
-pub(crate) fn is_printable(c: char) -> bool {
+pub fn is_printable(c: char) -> bool {
     let mut pair = [b'x'; 5];
     let length = c.encode_utf8(&mut pair[1..]).len() + 1;
     let pair = std::str::from_utf8(&pair[..length]).expect("two characters");

@@ -11,7 +11,7 @@
 //! UTF-8: two readers of such a document may disagree about what it says.
 //!
 //! ```
-//! use cairn_core::json::Value;
+//! use cairn_format::json::Value;
 //! let value = Value::parse(br#" {"b": [1, true], "a": "<"} "#).unwrap();
 //! assert_eq!(value.compact(), r#"{"b":[1,true],"a":"\u003c"}"#);
 //! assert!(Value::parse(br#"{"a":1,"a":2}"#).is_err());
@@ -19,12 +19,11 @@
 
 mod parse;
 mod print;
-#[cfg(feature = "serde")]
+#[cfg(feature = "serde-json")]
 mod typed;
 
-pub use parse::{Error, MAX_DEPTH, Reason};
-pub(crate) use parse::{Pieces, strings};
-#[cfg(feature = "serde")]
+pub use parse::{Error, MAX_DEPTH, Pieces, Reason, Strings, strings};
+#[cfg(feature = "serde-json")]
 pub use typed::from_slice;
 
 /// One JSON value. An object keeps its members in the order they were given.

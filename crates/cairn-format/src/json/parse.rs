@@ -64,10 +64,10 @@ pub(super) fn document(bytes: &[u8]) -> Result<Value, Error> {
 }
 
 /// A string in pieces, each with the place where it is written: escapes are longer there.
-pub(crate) type Pieces = Vec<(String, Range<usize>)>;
+pub type Pieces = Vec<(String, Range<usize>)>;
 
 /// The array that a line of a Containerfile begins with.
-pub(crate) struct Strings {
+pub struct Strings {
     /// Its strings.
     pub strings: Vec<Pieces>,
     /// Where something stands in it that is not a string.
@@ -80,7 +80,7 @@ pub(crate) struct Strings {
 ///
 /// Such a line is read as Go does it, not strictly: half a surrogate pair is U+FFFD, numbers
 /// may have fractions, and keys may come twice.
-pub(crate) fn strings(text: &str) -> Option<Strings> {
+pub fn strings(text: &str) -> Option<Strings> {
     let mut parser = Parser { text, at: 0, lenient: true };
     let mut found = Strings { strings: Vec::new(), other: None, end: 0 };
     parser.skip_space();

@@ -9,6 +9,8 @@ use crate::name::Name;
 use crate::platform::Platform;
 use crate::reference::split_tag;
 
+/// Media type of a manifest.
+pub const MANIFEST_TYPE: &str = "application/vnd.oci.image.manifest.v1+json";
 /// The media type of an index.
 pub const INDEX_TYPE: &str = "application/vnd.oci.image.index.v1+json";
 

@@ -5,7 +5,7 @@
 //! that a value of this type is always safe to use as a file name.
 //!
 //! ```
-//! use cairn_core::digest::Digest;
+//! use cairn_format::digest::Digest;
 //! let digest = Digest::of(b"");
 //! assert_eq!(
 //!     digest.to_string(),
@@ -14,14 +14,17 @@
 //! assert!("sha256:../../x".parse::<Digest>().is_err());
 //! ```
 
-use std::fmt;
+use alloc::string::String;
+use core::fmt;
+use core::str::FromStr;
+#[cfg(feature = "std")]
 use std::io::{self, Read, Write};
-use std::str::FromStr;
 
 use sha2::{Digest as _, Sha256};
 
 /// How many bytes are read before they are hashed and written: large enough that
 /// system calls vanish beside SHA-256, small enough to stay in the cache.
+#[cfg(feature = "std")]
 const BUFFER: usize = 1 << 18;
 
 /// A SHA-256 value. Ordered as its bytes, which is also the order of its text.
@@ -133,6 +136,7 @@ impl Hasher {
     }
 }
 
+#[cfg(feature = "std")]
 impl Write for Hasher {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.update(bytes);
@@ -146,6 +150,7 @@ impl Write for Hasher {
 
 /// Copies all of `reader` into `writer` and returns the digest and the length of
 /// what passed.
+#[cfg(feature = "std")]
 pub fn copy<R: Read, W: Write>(mut reader: R, mut writer: W) -> io::Result<(Digest, u64)> {
     let mut hasher = Hasher::new();
     let mut buffer = vec![0; BUFFER];

@@ -1,7 +1,11 @@
 //! What packages are called.
 
-use std::fmt;
-use std::str::FromStr;
+use crate::digest::Digest;
+use alloc::borrow::ToOwned;
+use alloc::format;
+use alloc::string::String;
+use core::fmt;
+use core::str::FromStr;
 
 /// The name of a package: `group/name`.
 ///
@@ -102,6 +106,18 @@ impl FromStr for Name {
             return Err(bad("a name is lower-case letters and digits with . _ or - between them"));
         }
         Ok(Self { text: text.to_owned(), slash: group.len() })
+    }
+}
+
+/// The tag of a version: `latest` if it is empty, and `_` for each character that a tag cannot have.
+/// A version of more than 128 characters is cut, and ends in a part of its hash.
+pub fn tag(version: &str) -> String {
+    let allowed = |at: usize, c: char| c.is_ascii_alphanumeric() || at > 0 && matches!(c, '.' | '-');
+    let tag: String = version.char_indices().map(|(at, c)| if allowed(at, c) { c } else { '_' }).collect();
+    match tag.len() {
+        0 => "latest".to_owned(),
+        1..=128 => tag,
+        _ => format!("{tag:.111}-{:.16}", Digest::of(version.as_bytes()).hex()),
     }
 }
 

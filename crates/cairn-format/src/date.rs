@@ -1,8 +1,10 @@
 //! Dates in UTC, as `person.toml`, apt and Debian's snapshot archive write them.
 
+use alloc::format;
+use alloc::string::{String, ToString};
 use chrono::{DateTime, Datelike, NaiveDate, NaiveDateTime, NaiveTime};
-use std::ops::RangeInclusive;
-use std::str::FromStr;
+use core::ops::RangeInclusive;
+use core::str::FromStr;
 
 /// Seconds in a day; leap seconds do not exist in Unix time.
 pub const DAY: i64 = 86_400;

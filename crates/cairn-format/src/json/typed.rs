@@ -1,10 +1,8 @@
 //! serde for documents that are neither hashed nor signed. They still pass the strict reader and the one writer.
 
 use super::Value;
-use crate::digest::Digest;
-use crate::name::Name;
+use serde::Serialize;
 use serde::de::{DeserializeOwned, Error as _};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 impl Value {
     /// Converts one of cairn's own types. Panics if it has a fraction, or a key that is not a string.
@@ -23,33 +21,6 @@ impl Value {
 pub fn from_slice<T: DeserializeOwned>(bytes: &[u8]) -> serde_json::Result<T> {
     Value::parse(bytes).map_err(serde_json::Error::custom)?;
     serde_json::from_slice(bytes)
-}
-
-macro_rules! read_from_string {
-    ($type:ty) => {
-        impl<'de> Deserialize<'de> for $type {
-            fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                String::deserialize(from)?.parse().map_err(D::Error::custom)
-            }
-        }
-    };
-}
-
-read_from_string!(Digest);
-read_from_string!(Name);
-#[cfg(feature = "date")]
-read_from_string!(crate::date::Date);
-
-impl Serialize for Digest {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.collect_str(self)
-    }
-}
-
-impl Serialize for Name {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.collect_str(self)
-    }
 }
 
 #[cfg(test)]
