@@ -18,6 +18,8 @@ pub enum Download {
     Required,
     /// Otherwise the last download counts, until its snapshot expires.
     IfPossible,
+    /// Only if there is no last download that still counts.
+    IfMissing,
     Never,
 }
 
@@ -67,6 +69,12 @@ impl Publishers<'_> {
         let publisher = Publisher::new(&self.state, address);
         if self.download == Download::Never {
             return publisher.offline(root, self.now);
+        }
+        if self.download == Download::IfMissing
+            && let Ok(opened) = publisher.offline(root, self.now)
+            && opened.is_fresh()
+        {
+            return Ok(opened);
         }
         let Unanswered { refusal, causes } =
             match self.ask(&self.places(address), |_| Publisher::new(&self.state, address), root) {

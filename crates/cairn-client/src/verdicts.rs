@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::Result;
 use cairn_core::report::Report;
 use cairn_core::tree::{Name, Package};
 use cairn_trust::gate::{Accept, Bases, Gate, Opened, Permit};
@@ -54,17 +54,13 @@ impl Bases for Publishers<'_> {
             true => self.state.clone(),
             false => self.state.join("bases").join(root.hex()),
         };
-        let download = Download::IfPossible.unless(self.download == Download::Never);
+        let download = if self.download == Download::Required { Download::IfPossible } else { self.download };
         Publishers { state, mirrors: self.mirrors.clone(), download, ..*self }
             .open_address(address, Some(root))
     }
 
     fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>> {
         Documents::of(self, name).index(digest)
-    }
-
-    fn warn_unchecked(&self, package: &str, why: &Failure) {
-        self.report.warn(&format!("the pins of {package} are not checked: {}", why.line()));
     }
 }
 

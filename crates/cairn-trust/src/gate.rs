@@ -50,7 +50,7 @@ pub struct Gate {
     /// What `digests/` records for the packages of the tree.
     recorded: BTreeMap<Name, Digest>,
     source: Source,
-    /// By released definition: a pin that is withdrawn or disputed.
+    /// By released definition: a pin that is withdrawn or disputed, or could not be checked.
     rejected_pins: BTreeMap<Digest, Pin>,
     cache: Cache,
 }

@@ -54,6 +54,7 @@ pub struct Verdict {
     status: Status,
     /// The lowest image that has this status, and why, if that is not this image.
     fault_below: Option<String>,
+    is_unchecked: bool,
     /// Why it is not trusted.
     pub reasons: Vec<String>,
     /// Signature files that do not count, each with the reason.
@@ -69,6 +70,19 @@ pub struct Verdict {
 impl Verdict {
     pub(crate) fn new(status: Status, reasons: impl IntoIterator<Item = String>) -> Verdict {
         Verdict { status, reasons: reasons.into_iter().collect(), ..Verdict::default() }
+    }
+
+    /// For a pin whose publisher gave no answer that could show a dispute or a withdrawal.
+    pub(crate) fn unchecked(why: &str) -> Verdict {
+        Verdict {
+            is_unchecked: true,
+            ..Verdict::new(Status::Refused, [format!("it cannot be checked: {why}")])
+        }
+    }
+
+    /// Whether it is refused only because an image below it could not be checked.
+    pub fn is_unchecked(&self) -> bool {
+        self.is_unchecked
     }
 
     pub fn status(&self) -> Status {
@@ -95,6 +109,7 @@ impl Verdict {
 
     /// Adds a reason. The status can only get worse.
     pub(crate) fn lower(&mut self, status: Status, reason: impl ToString) {
+        self.is_unchecked &= status < Status::Refused;
         self.status = self.status.max(status);
         self.reasons.push(reason.to_string());
     }
@@ -107,6 +122,8 @@ impl Verdict {
         if input.status >= self.status {
             self.fault_below = Some(fault.clone());
         }
+        let is_unchecked = input.is_unchecked && (self.is_unchecked || self.status < Status::Refused);
         self.lower(input.status, fault);
+        self.is_unchecked |= is_unchecked;
     }
 }

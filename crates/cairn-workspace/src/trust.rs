@@ -53,8 +53,9 @@ impl Workspace {
             verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
         });
         let opened = Opened::tree(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
-        // The publishers have just been asked, and any trouble with them has been reported.
-        let quietly = Publishers { download: Download::Never, report: &|_: &str| {}, ..from };
+        // The current publishers have just been asked, and any trouble with them has been reported.
+        let download = Download::IfMissing.unless(download == Download::Never);
+        let quietly = Publishers { download, report: &|_: &str| {}, ..from };
         Ok(opened.follow_pins(&quietly).into_platform(self.platform()))
     }
 

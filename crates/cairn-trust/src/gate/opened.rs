@@ -15,7 +15,7 @@ use std::path::Path;
 use std::rc::Rc;
 
 /// How many applications deep the pins of published images are followed.
-const MAX_DEPTH: usize = 4;
+const MAX_DEPTH: usize = 6;
 
 /// The signatures of a tree or a publisher. Without the news about the base images that they pin, these would call
 /// an image trusted whose base has been withdrawn. So all that one can do with them is [`Opened::follow_pins`].
@@ -49,6 +49,11 @@ impl Opened {
     /// A [`Judge`] has public fields, so one that another crate has held must never become a gate.
     pub(crate) fn published(judge: Judge) -> Opened {
         Opened(Gate::published(judge))
+    }
+
+    /// Whether a snapshot is in force.
+    pub fn is_fresh(&self) -> bool {
+        self.0.judge().is_ok_and(|judge| judge.snapshot().is_ok())
     }
 
     /// Asks the publishers that released definitions name, so that their disputes and withdrawals count.

@@ -80,7 +80,10 @@ impl Gate {
                 Ok(Permit { subject, image, verdict })
             }
             _ => {
-                let failure = Failure::new(Kind::Untrusted, format!("{name} is not trusted"));
+                let failure = Failure::new(
+                    if verdict.is_unchecked() { Kind::Failed } else { Kind::Untrusted },
+                    format!("{name} is not trusted"),
+                );
                 Err(verdict.reasons.iter().chain(&verdict.ignored).fold(failure, Failure::cause))
             }
         }

@@ -8,7 +8,7 @@ use crate::pins::{self, Pin};
 use crate::statement::Entry;
 use crate::verdict::{Status, Verdict};
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::Result;
 use cairn_core::tree::Name;
 use std::collections::BTreeMap;
 
@@ -19,9 +19,6 @@ pub trait Bases {
 
     /// The index that `name@digest` stands for, if it is one. The gate checks its hash.
     fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>>;
-
-    /// Tells the user that the pins of a package could not be checked.
-    fn warn_unchecked(&self, package: &str, why: &Failure);
 }
 
 /// An image that a released definition pins under the name of a publisher with signers.
@@ -38,27 +35,27 @@ impl Gate {
     /// This gate with the bad news about its pins, and about theirs, to this depth. It must precede the first
     /// verdict, because verdicts are cached.
     pub(super) fn following(mut self, bases: &dyn Bases, depth: usize) -> Gate {
-        if depth == 0 {
-            return self;
-        }
         let mut gates = BTreeMap::new();
         for (entry, ReleasedPin { name, digest, package, publisher }) in self.released_pins() {
-            let base = gates.entry(publisher).or_insert_with_key(|(address, root)| {
-                match bases.open(address, *root) {
-                    Ok(Opened(base)) => Some(base.following(bases, depth - 1)),
-                    // The signers checked the pin when they voted, and an outage elsewhere must not void their
-                    // release. Its own publisher repeats the bad news that it has seen.
-                    Err(why) => {
-                        bases.warn_unchecked(&entry.name, &why);
-                        None
-                    }
-                }
+            let base = gates.entry(publisher).or_insert_with_key(|(address, root)| match depth {
+                0 => Err("it lies below too many other publishers".to_owned()),
+                _ => bases
+                    .open(address, *root)
+                    .map(|base| base.0.following(bases, depth - 1))
+                    .map_err(|why| why.line()),
             });
-            if let (Some(base), Ok(platform)) = (base, entry.platform.parse()) {
-                let pin =
-                    base.on(platform).judge_cross_pin(&package, &name, digest, || bases.index(&name, digest));
-                self.add_released_pin(entry.definition, &pin);
-            }
+            let platform = entry.platform.parse().unwrap_or_default();
+            let judged = base.as_ref().map(|base| {
+                base.on(platform).judge_cross_pin(&package, &name, digest, || bases.index(&name, digest))
+            });
+            let unchecked = |why: &str| Pin::new(&name, digest, Verdict::unchecked(why).into());
+            let pin = match judged {
+                // An expired snapshot or a missing file there could hide a withdrawal.
+                Ok(pin) if pin.verdict().status() == Status::Refused => unchecked(&pin.verdict().summary()),
+                Ok(pin) => pin,
+                Err(why) => unchecked(why),
+            };
+            self.add_released_pin(entry.definition, &pin);
         }
         self
     }
@@ -75,17 +72,19 @@ impl Gate {
         all
     }
 
-    /// Makes the images of a definition inherit a dispute or a withdrawal.
+    /// Keeps the worst pin of a definition.
     fn add_released_pin(&mut self, definition: Digest, pin: &Pin) {
-        // Only acts against the base count. Its expired snapshot or missing vote must not void another team's release.
-        if pin.verdict().status().is_rejected() {
+        // Whether the base has all its votes was for the signers to check when they voted.
+        let worst =
+            self.rejected_pins.get(&definition).map_or(Status::Unvouched, |pin| pin.verdict().status());
+        if pin.verdict().status() > worst {
             self.rejected_pins.insert(definition, pin.clone());
             self.other.iter_mut().for_each(|other| other.add_released_pin(definition, pin));
         }
     }
 
     pub(crate) fn has_rejected_pin(&self, definition: &Digest) -> bool {
-        self.rejected_pins.contains_key(definition)
+        self.rejected_pins.get(definition).is_some_and(|pin| pin.verdict().status().is_rejected())
     }
 
     pub(super) fn inherit_from_released_pins(&self, verdict: &mut Verdict, definition: Digest) {
@@ -93,7 +92,9 @@ impl Gate {
             if verdict.status() < pin.verdict().status() {
                 verdict.inherit(&pin.name(), pin.digest(), pin.verdict());
             }
-        } else if let Source::Publisher { dropped_definitions, .. } = &self.source
+        }
+        if let Source::Publisher { dropped_definitions, .. } = &self.source
+            && !verdict.status().is_rejected()
             && dropped_definitions.contains(&definition)
         {
             let why = "withdrawn: its publisher reports that it pins a withdrawn or disputed image";

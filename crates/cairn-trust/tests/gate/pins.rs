@@ -37,21 +37,25 @@ fn client(team: &Team, sites: &Sites<'_>) -> Gate {
     team.download(&team.bundle()).expect("a gate").follow_pins(sites)
 }
 
+fn clone(team: &Team, base: &Team) -> Gate {
+    team.opened().expect("a gate").follow_pins(&sites([("base.example", base)]))
+}
+
 #[test]
 fn a_package_is_no_better_than_the_image_that_it_pins() {
     let mut base = Team::released();
     let (mut app, old_top) = (application(&base, PINNED, image("top 1")), base.subject(TOP));
-    let mut status = |pin: Pin| {
-        app.pins.insert(name(APP), vec![pin]);
-        app.gate().verdict(&name(APP)).status()
+    let mut status = |base: &Team, word| {
+        app.pins.insert(name(APP), vec![pin(base, word)]);
+        clone(&app, base).verdict(&name(APP)).status()
     };
-    assert_eq!(status(pin(&base, "top 1")), Trusted);
+    assert_eq!(status(&base, "top 1"), Trusted);
     base.update();
     base.release(2);
-    assert_eq!(status(pin(&base, "top 1")), Trusted, "a new release of the base breaks nothing");
-    assert_eq!(status(pin(&base, "unknown")), Refused);
+    assert_eq!(status(&base, "top 1"), Trusted, "a new release of the base breaks nothing");
+    assert_eq!(status(&base, "unknown"), Refused);
     base.withdraw("eve", &old_top);
-    assert_eq!(status(pin(&base, "top 1")), Withdrawn);
+    assert_eq!(status(&base, "top 1"), Withdrawn);
 }
 
 #[test]
@@ -61,7 +65,7 @@ fn a_team_with_signers_cannot_publish_on_an_unsigned_base() {
     assert!(unsigned.permit(Accept::Trusted).is_err());
     let mut app = application(&base, PINNED, image("top 1"));
     app.pins.insert(name(APP), vec![unsigned]);
-    assert_eq!(app.gate().verdict(&name(APP)).status(), Unvouched);
+    assert_eq!(clone(&app, &base).verdict(&name(APP)).status(), Unvouched);
     app.remove("trust");
     assert_eq!(app.gate().verdict(&name(APP)).status(), Unsigned);
     app.pins.insert(name(APP), vec![Pin::refused(PINNED, image("top 1"), "no such package")]);
@@ -84,7 +88,7 @@ fn an_older_release_inherits_only_from_the_pins_that_it_had() {
     app.release(2);
     for (word, status) in [("top 2", Replaced), ("top 1", Refused)] {
         app.pins.insert(name(APP), vec![Pin::refused(PINNED, image(word), "no such package")]);
-        assert_eq!(app.gate().verdict_on(&name(APP), image("app 1")).status(), status, "{word}");
+        assert_eq!(clone(&app, &base).verdict_on(&name(APP), image("app 1")).status(), status, "{word}");
     }
 }
 
@@ -99,7 +103,6 @@ fn a_withdrawn_base_stops_an_application_whose_team_has_not_noticed() {
     assert_eq!(client(&app, &sites).verdict(&name(APP)).status(), Trusted);
     base.withdraw("eve", &base.subject(BASE));
     assert_verdict(&client(&app, &sites).verdict(&name(APP)), Withdrawn, "a leak");
-    assert!(sites.unchecked.borrow().is_empty());
 }
 
 #[test]
@@ -152,7 +155,10 @@ fn a_report_about_the_current_release_spares_older_ones_on_a_good_base() {
     app.release(2);
     base.withdraw("eve", &base.subject(TOP));
     let informed = app.opened().expect("a gate").follow_pins(&sites([("base.example", &base)]));
-    let gate = app.client_of(&collect::bundle(&informed).expect("a bundle"));
+    // This mirror of the base has not heard of the withdrawal.
+    let mirror = Team::released();
+    let opened = app.download(&collect::bundle(&informed).expect("a bundle")).expect("a gate");
+    let gate = opened.follow_pins(&sites([("base.example", &mirror)]));
     assert_eq!(
         ["app 1", "app 2"].map(|word| gate.verdict_on(&name(APP), image(word)).status()),
         [Replaced, Withdrawn]
@@ -172,17 +178,30 @@ fn bad_news_travels_through_several_publishers() {
 #[test]
 fn a_publisher_that_pins_itself_does_not_keep_a_client_busy_for_ever() {
     let app = application(&Team::new(), "app.example/app/main", image("app 1"));
-    assert_eq!(client(&app, &sites([("app.example", &app)])).verdict(&name(APP)).status(), Trusted);
+    assert_verdict(&client(&app, &sites([("app.example", &app)])).verdict(&name(APP)), Refused, "too many");
 }
 
 #[test]
-fn a_client_that_cannot_reach_the_base_is_warned_and_goes_by_the_publishers_report() {
+fn a_base_whose_site_could_be_hiding_a_withdrawal_is_not_checked() {
+    let mut base = Team::released();
+    let app = application(&base, PINNED, image("top 1"));
+    base.now += 31 * cairn_core::date::DAY;
+    let verdict = client(&app, &sites([("base.example", &base)])).verdict(&name(APP));
+    assert_verdict(&verdict, Refused, "it expired");
+    assert!(verdict.is_unchecked());
+    app.withdraw("eve", &app.subject(APP));
+    assert!(!app.client().verdict(&name(APP)).is_unchecked());
+}
+
+#[test]
+fn a_client_that_cannot_reach_the_base_trusts_nothing_on_it() {
     let base = Team::released();
     let app = application(&base, PINNED, image("top 1"));
     base.withdraw("eve", &base.subject(TOP));
     let nowhere = Sites::default();
-    assert_eq!(client(&app, &nowhere).verdict(&name(APP)).status(), Trusted);
-    assert_eq!(*nowhere.unchecked.borrow(), [APP]);
+    let gate = client(&app, &nowhere);
+    assert_verdict(&gate.verdict(&name(APP)), Refused, "it cannot be checked: it cannot be reached");
+    assert_eq!(gate.permit(&name(APP), Accept::Unvouched).expect_err("no permit").kind.status(), 1);
 
     let informed = app.opened().expect("a gate").follow_pins(&sites([("base.example", &base)]));
     let (bundle, as_published) = collect::publication(&informed).expect("a bundle");

@@ -23,7 +23,6 @@ use cairn_trust::verdict::{Status, Verdict};
 use cairn_trust::{collect, decided, inputs, judge};
 use ssh_key::private::Ed25519Keypair;
 use ssh_key::{HashAlg, LineEnding, PrivateKey};
-use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
@@ -451,8 +450,6 @@ pub struct Sites<'a> {
     /// By address.
     pub teams: BTreeMap<&'a str, &'a Team>,
     pub index: Option<Vec<u8>>,
-    /// The packages whose pins could not be checked.
-    pub unchecked: RefCell<Vec<String>>,
 }
 
 impl Bases for Sites<'_> {
@@ -464,9 +461,5 @@ impl Bases for Sites<'_> {
 
     fn index(&self, _: &str, _: Digest) -> Option<Vec<u8>> {
         self.index.clone()
-    }
-
-    fn warn_unchecked(&self, package: &str, _: &Failure) {
-        self.unchecked.borrow_mut().push(package.to_owned());
     }
 }

@@ -45,7 +45,7 @@ struct Answer {
 pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
     // A script reads every image's line.
     let may_abridge = std::io::stdout().is_terminal() && !output.json;
-    let (mut refused, mut is_in_clone) = (Vec::new(), false);
+    let (mut refused, mut is_in_clone, mut is_unchecked) = (Vec::new(), false, true);
     for images in workspace.images_by_publisher(&args.images)? {
         let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Check, args.offline)?;
         is_in_clone |= verifier.tree.is_some();
@@ -61,6 +61,7 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
             let answer = answer(&verifier, workspace.store()?, judged, !is_summary);
             if answer.outcome.is_err() {
                 refused.push(answer.name.clone());
+                is_unchecked &= answer.verdict.is_unchecked();
             }
             if is_summary {
                 answers.push(answer);
@@ -85,6 +86,10 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
         return Ok(());
     }
     let most = if may_abridge { MOST_IN_FULL } else { usize::MAX };
+    if is_unchecked {
+        return Err(Failure::failed(format!("cannot check the pins of {}", abridge(&refused, most)))
+            .hint("try again when their publishers answer, or name a mirror of them in CAIRN_IMAGES"));
+    }
     let failure = Failure::new(Kind::Untrusted, format!("not trusted: {}", abridge(&refused, most)));
     Err(match is_in_clone {
         true => failure.suggest("status    # in the team's clone, says what is due and from whom"),
