@@ -1,9 +1,9 @@
 # `cairn build -o out .` writes the image for nitro-cli, its PCRs, and the same kernel and initramfs for qemu.
-FROM pallet/rust-dev AS build
-COPY --from=user/eif_build . /
-COPY --from=user/enclave-init /bin/init /src/
-COPY --from=user/gen_init_cpio . /
-COPY --from=user/linux-nitro /bzImage /linux.config /out/
+FROM localhost/pallet/rust-dev AS build
+COPY --from=localhost/user/eif_build . /
+COPY --from=localhost/user/enclave-init /bin/init /src/
+COPY --from=localhost/user/gen_init_cpio . /
+COPY --from=localhost/user/linux-nitro /bzImage /linux.config /out/
 COPY application.list hello.rs init.list /src/
 WORKDIR /out
 RUN rustc -O -C target-feature=+crt-static -C strip=symbols /src/hello.rs -o /src/hello

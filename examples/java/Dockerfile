@@ -1,8 +1,8 @@
-FROM pallet/java AS build
-COPY --from=user/ant . /
+FROM localhost/pallet/java AS build
+COPY --from=localhost/user/ant . /
 COPY --chown=1000:1000 . .
 RUN ant
 
-FROM pallet/jre
+FROM localhost/pallet/jre
 COPY --from=build /home/user/hello.jar /
 CMD ["java", "-jar", "/hello.jar"]

@@ -15,7 +15,7 @@ class Examples(ApplicationTest):
         is_wanted = language == "python" or os.environ.get("EXAMPLES") == "all"
         self.require(is_wanted, "EXAMPLES=all and 20 GB of disk space")
         shutil.copytree(CHECKOUT / "examples" / language, self.dir, dirs_exist_ok=True)
-        pallets = re.findall(r"(?:FROM |--from=)(\w+/\S+)", self.read("Dockerfile"))
+        pallets = re.findall(r"(?:FROM |--from=)localhost/(\S+)", self.read("Dockerfile"))
         plan = subprocess.run(
             [CAIRN, "build", "-q", "--dry-run", *pallets], cwd=CHECKOUT, capture_output=True, check=False
         )
