@@ -11,6 +11,7 @@
 #   make test-deps            install what the tests and linters use
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/guides/releasing.md)
+#   make manual               the manual as pages with a search, in out/manual; needs mdbook
 #   make bench                time cairn beside Docker and Buildah, and write docs/reference/performance.md
 #
 # ENGINE=docker|podman|buildah builds with that engine; add PLAIN=1 to build without cairn (docs/guides/engines.md).
@@ -25,7 +26,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify dist release bench clean tool signing-tool builder remote
+.PHONY: all build reproduce sign verify dist release manual bench clean tool signing-tool builder remote
 .PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
@@ -125,6 +126,9 @@ dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
 
 release: signing-tool
 	CAIRN=$(SIGNING_CAIRN) tools/release $(VERSION)
+
+manual:
+	tools/manual out/manual
 
 bench: tool
 	tools/benches/run --write
