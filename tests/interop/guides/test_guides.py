@@ -4,7 +4,7 @@ import re
 
 import buildkit
 from guide import GuideTest
-from manual import section
+from manual import dockerfiles, section
 from world import HOST, TOP, World, signed
 
 
@@ -12,14 +12,27 @@ class Guides(GuideTest):
     may_use_docker = True
 
     def test_the_readme_leads_to_a_running_image_and_a_dockerfile(self) -> None:
-        self.assertIn("pallet/python runs -c", self.follow("README.md", "Quick start", {"make test": "make -n test"}))
-        self.write("app/Dockerfile", re.search(r"(?s)```dockerfile\n(.*?)```", section("README.md", "Quick start"))[1])
+        self.assertIn("out/bootstrap-stage0.tgz", self.follow("README.md", "cairn", {"make test": "make -n test"}))
+        self.assertIn("pallet/python runs -c", self.follow("README.md", "Run an image"))
+        self.assertIn("pallet/python runs -c", self.follow("docs/guides/running.md", "Running the images"))
+        self.write("app/Dockerfile", dockerfiles(section("docs/guides/running.md", "In a Dockerfile"))[0])
         self.write("app/app.py", "")
         self.call("sh", "-c", "make out/curl.tgz && docker load <out/curl.tgz && tar -cC app . | docker build -t app -")
         self.assertIn("pallet/python runs app.py", buildkit.docker("run", "--rm", "--network=none", "app"))
 
     def test_a_package_is_found_built_and_run(self) -> None:
         self.assertIn("user/vim runs", self.follow("docs/guides/using.md", "Build and run an image"))
+
+    def test_alpines_dockerfile_runs_on_our_own_builds(self) -> None:
+        self.stand_in("pallet/base", "USER 1000:1000\n")
+        self.stand_in("core/zstd", "COPY --chmod=755 zstd zstdcat /usr/bin/\n")
+        self.write("packages/core/zstd/zstd", '#!/bin/sh\nmv "$3" "$3.zst"\n')
+        self.write("packages/core/zstd/zstdcat", '#!/bin/sh\ncat "$1"\n')
+        self.cairn("build", "--update")
+        (self.root / "cairn").symlink_to(self.dir)
+        self.leave_the_tree(dockerfiles(section("docs/guides/applications.md", "Without a publisher"))[0])
+        output = self.follow("docs/guides/applications.md", "Without a publisher")
+        self.assertRegex(output, r"(?s)\+FROM localhost/pallet/base.*\nHello from my image\n.*equal app/main")
 
     def test_a_dockerfile_is_pinned_run_reproduced_and_signed(self) -> None:
         fingerprint = re.search("sha256:[0-9a-f]{64}", World(signed()).cairn("ada", "policy", "show"))[0]

@@ -1,6 +1,8 @@
 """Follows sections of the manual in a small tree whose packages have the names of real ones."""
 
 import shutil
+import tempfile
+from pathlib import Path
 
 import buildkit
 from application import SHELL, ApplicationTest
@@ -17,19 +19,28 @@ class GuideTest(ApplicationTest):
     def setUp(self) -> None:
         super().setUp()
         for name in PACKAGES:
-            definition = self.write(
-                f"packages/{name}/Containerfile",
-                f"# {name.split('/')[1]}: an editor.\n{SHELL}FROM scratch AS package\nCOPY --from=shell /bin /bin\n"
-                f'LABEL org.opencontainers.image.version=1\nENTRYPOINT ["/bin/echo", "{name} runs"]\n',
-            )
-            shutil.copy(static_busybox(), definition.parent)
-            self.write(f"packages/{name}/test", f"FROM {name}\nRUN echo tested\n")
+            self.stand_in(name)
         shutil.copy(CHECKOUT / "Makefile", self.dir)
         self.program("cairn", f'{CAIRN} "$@"')
         self.program("make", f'{shutil.which("make")} --assume-old=builder --assume-old=tool CAIRN=cairn "$@"')
         self.program("docker", f'{buildkit.SCRIPT} docker {buildkit.HOME} "$@"')
         self.environment |= {"HOME": str(self.root), "PATH": f"{self.dir}/bin:{self.environment['PATH']}"}
         self.cairn("build", "--update")
+
+    def stand_in(self, name: str, lines: str = "") -> None:
+        definition = self.write(
+            f"packages/{name}/Containerfile",
+            f"# {name.split('/')[1]}: an editor.\n{SHELL}FROM scratch AS package\nCOPY --from=shell /bin /bin\n"
+            "LABEL org.opencontainers.image.version=1\n" + (lines or f'ENTRYPOINT ["/bin/echo", "{name} runs"]\n'),
+        )
+        shutil.copy(static_busybox(), definition.parent)
+        self.write(f"packages/{name}/test", f"FROM {name}\nRUN echo tested\n")
+
+    def leave_the_tree(self, dockerfile: str) -> None:
+        """Goes on in a new application's directory."""
+        self.environment.setdefault("CAIRN_TREE", str(self.dir))
+        self.dir = Path(tempfile.mkdtemp(dir=self.root))
+        self.write("Dockerfile", dockerfile)
 
     def program(self, name: str, command: str) -> None:
         self.write(f"bin/{name}", f"#!/bin/sh\nexec {command}\n").chmod(0o755)

@@ -6,9 +6,18 @@ import sys
 
 from application import SHELL, ApplicationTest
 from guide import GuideTest
-from manual import PAGES, mentions, section
+from manual import PAGES, dockerfiles, mentions, section, with_version_1
 from programs import static_busybox
 from world import CAIRN, CHECKOUT, run
+
+# The page on packaging shows a definition, which only cairn and its scripts build.
+USERS_PAGES = [page for page in PAGES if page.name != "packaging.md"]
+EXAMPLES = sorted(CHECKOUT.glob("examples/**/Dockerfile"))
+
+
+def pallets() -> dict[str, str]:
+    """The last stage of each pallet."""
+    return {file.parent.name: file.read_text().split("\nFROM ")[-1] for file in CHECKOUT.glob("packages/pallet/*/Containerfile")}
 
 
 class Reference(ApplicationTest):
@@ -30,11 +39,37 @@ class Reference(ApplicationTest):
                 self.assertEqual(re.findall(r"(?m)^\n {4}[A-Z][a-z]+ .*[.:]$", outside_fences), [])
 
     def test_every_pallet_that_runs_as_root_is_named(self) -> None:
-        pallets = {file.parent.name: file.read_text() for file in CHECKOUT.glob("packages/pallet/*/Containerfile")}
-        as_root = {name for name, text in pallets.items() if not re.search(r"(?m)^USER [1-9]", text.split("\nFROM ")[-1])}
+        as_root = {name for name, text in pallets().items() if not re.search(r"(?m)^USER [1-9]", text)}
         exceptions = re.search(r"(?s)Only (.*?) run as root", section("docs/guides/running.md", "Pallets"))[1]
         named = set(re.findall(r"`pallet/(.*?)`", exceptions))
-        self.assertEqual(as_root, named | {name for name in pallets if name.endswith("-dev")})
+        self.assertEqual(as_root, named | {name for name in pallets() if name.endswith("-dev")})
+
+    def test_the_pallets_to_build_in_are_listed(self) -> None:
+        listed = re.search(r"(?s)exists for (.*?)\.", section("docs/guides/running.md", "Pallets to build in"))[1]
+        self.assertEqual({f"{name}-dev" for name in re.findall(r"\w+", listed) if name != "and"}, {name for name in pallets() if name.endswith("-dev")})
+
+    def test_the_servers_have_the_users_in_the_table(self) -> None:
+        rows = re.findall(r"(?m)^\| ([a-z, ]+) \| (\d+) \|", section("docs/guides/running.md", "Servers"))
+        self.assertGreater(len(rows), 5)
+        for names, user in rows:
+            for name in names.split(", "):
+                self.assertIn(f"\nUSER {user}:", pallets()[name], name)
+
+    def test_no_example_sends_docker_to_a_name_that_a_stranger_can_own(self) -> None:
+        short_name = r"(?:FROM (?:--\S+ )?|--from=|image: |(?:docker|podman) (?:run|pull) (?:[^`\n]* )?)(?:bootstrap|core|pallet|user)/\S+"
+        for file in USERS_PAGES + EXAMPLES:
+            self.assertEqual(re.findall(short_name, file.read_text()), [], file)
+
+    def test_every_package_script_and_variable_that_is_named_exists(self) -> None:
+        code = run("git", "-C", CHECKOUT, "grep", "-hoE", "CAIRN_[A-Z0-9_]+", "--", ":!*.md").stdout.split()
+        # The changelog names what is gone, and the page for auditors writes modules like packages.
+        for page in (page for page in PAGES if page.name not in ("CHANGELOG.md", "audit.md")):
+            text = page.read_text()
+            packages = set(re.findall(r"(?:`|localhost/)((?:bootstrap|core|pallet|user)/[a-z][\w.-]*\w)\b(?!/)", text)) - {"user/hello"}
+            paths = [*(f"packages/{name}" for name in packages), *re.findall(r"(?:`|    )((?:ci|examples|plain|tests|tools)/[\w./-]+)", text)]
+            with self.subTest(page=page.name):
+                self.assertEqual([path for path in paths if not (CHECKOUT / path).exists()], [])
+                self.assertEqual(set(re.findall("CAIRN_[A-Z0-9_]+", text)) - set(code), set())
 
     def test_generated_tables_are_current(self) -> None:
         ended = run(sys.executable, CHECKOUT / "tools/packages/figures", "--check", CAIRN=CAIRN)
@@ -76,10 +111,32 @@ class Guides(GuideTest):
 
     def test_the_readme_leads_from_an_official_image_to_a_reproduced_application(self) -> None:
         shutil.rmtree(self.environment["CAIRN_HOME"])
-        self.environment["CAIRN_TREE"] = str(self.dir)
-        self.dir = self.root / "shop"
-        self.write("Dockerfile", "FROM python\nCOPY Dockerfile /\n")
+        self.leave_the_tree("FROM python\nCOPY Dockerfile /\n")
         self.assertIn("equal app/main", self.follow("README.md", "Your own application", {"reproduce": "reproduce --with none"}))
+
+    def test_every_dockerfile_with_our_images_can_be_pinned(self) -> None:
+        listings = [listing for page in USERS_PAGES for listing in dockerfiles(with_version_1(page))]
+        listings = [text for text in listings + [file.read_text() for file in EXAMPLES] if "FROM localhost/" in text]
+        self.assertGreater(len(listings), 10)
+        for name in set(re.findall(r"localhost/([\w/-]+)", "".join(listings))):
+            self.stand_in(name)
+        self.cairn("build", "--update")
+        for listing in listings:
+            self.leave_the_tree(listing)
+            self.cairn("pin", "--unvouched")
+            self.assertEqual(self.read("Dockerfile").count("@sha256:"), listing.count("localhost/"), listing)
+
+    def test_a_team_signs_a_fix_and_withdraws_it(self) -> None:
+        self.call("git", "init")
+        for person in ("ada", "bob", "ada"):
+            if not (key := self.root / f".ssh/{person}").exists():
+                key.parent.mkdir(exist_ok=True)
+                self.call("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key)
+            self.cairn("policy", "setup", person, "--organisation", person, "--ssh", f"{key}.pub", *["--people", "2"] * (not (self.dir / "trust").exists()))
+        self.follow("docs/guides/team.md", "A fix", {"cairn build\n": "export CAIRN_HOME=$CAIRN_HOME-bob\ncairn build\n"})
+        self.assertIn("trusted user/vim", self.cairn("verify", "vim"))
+        self.follow("docs/guides/team.md", "Withdrawing an image", {"hello@sha256:DIGEST": "vim"})
+        self.assertIn("withdrawn", self.cairn("verify", "vim", status=4))
 
     def test_a_package_is_tested(self) -> None:
         self.assertIn("\ntested", self.follow("docs/guides/packaging.md", "The test"))
