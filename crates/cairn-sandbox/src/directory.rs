@@ -47,9 +47,15 @@ pub struct Listing {
     count: usize,
     /// What the call at hand gets.
     answer: Memory,
+    /// Some regular files stand for devices, so a caller has to ask `stat` what each one is.
+    hides_regular: bool,
 }
 
 impl Listing {
+    pub fn new(hides_regular: bool) -> Listing {
+        Listing { hides_regular, ..Listing::default() }
+    }
+
     /// The next entries of `directory`, whose `stat` this is, at most `room` bytes, last ones
     /// first if `reversed`. Moves the position of whoever reads it.
     pub fn next(
@@ -101,7 +107,11 @@ impl Listing {
             self.order[place..place + 4].copy_from_slice(&position.to_be_bytes());
             self.order[place + 4..place + 8].copy_from_slice(&(at as u32).to_be_bytes());
             self.count += 1;
-            at += entry.len();
+            let (kind, length) = (entry[TYPE], entry.len());
+            if self.hides_regular && kind == libc::DT_REG {
+                self.entries[at + TYPE] = libc::DT_UNKNOWN;
+            }
+            at += length;
         }
         let entries = &self.entries[..length];
         let (order, _) = self.order[..8 * self.count].as_chunks_mut::<8>();

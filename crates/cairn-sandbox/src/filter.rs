@@ -46,6 +46,8 @@ pub struct Kind {
     pub varied: bool,
     /// Init answers `uname`.
     pub uname: bool,
+    /// Some empty files stand for devices.
+    pub devices: bool,
 }
 
 /// The filter for a build.
@@ -56,7 +58,7 @@ pub fn program(kind: Kind) -> &'static [sock_filter] {
         (kind.user, USERS),
         (kind.private, PRIVATE),
         (kind.varied, VARIED),
-        (kind.rootless || kind.varied, STAT),
+        (kind.rootless || kind.varied || kind.devices, STAT),
         (kind.uname, UNAME),
     ];
     let number = parts.iter().rev().fold(0, |number, (wanted, _)| 2 * number + usize::from(*wanted));
@@ -263,7 +265,8 @@ mod tests {
         }
     }
 
-    const ALL: Kind = Kind { rootless: true, user: true, private: true, varied: true, uname: true };
+    const ALL: Kind =
+        Kind { rootless: true, user: true, private: true, varied: true, uname: true, devices: true };
     const ALLOW: u32 = libc::SECCOMP_RET_ALLOW;
     const ASK: u32 = libc::SECCOMP_RET_USER_NOTIF;
     const fn errno(n: i32) -> u32 {

@@ -68,12 +68,14 @@ pub enum Violation {
     ProcessLimit(u32),
     /// It ran longer than [`crate::Limits::seconds`].
     Timeout(u64),
+    /// It could read the true time, although [`crate::Conditions::clock_ahead`] was set.
+    TrueClock,
 }
 
 impl Violation {
     /// Whether the run failed even if the command says it did not.
     pub fn fatal(&self) -> bool {
-        matches!(self, Violation::LeftProcesses(_) | Violation::ProcessLimit(_) | Violation::Timeout(_))
+        !matches!(self, Violation::Network(_) | Violation::DeviceNode | Violation::SystemCall(_))
     }
 }
 
@@ -84,7 +86,7 @@ impl fmt::Display for Violation {
                 write!(f, "it tried to reach {to}, and RUN has no network: fetch with ADD --checksum")
             }
             Violation::DeviceNode => {
-                write!(f, "it tried to make a device node, which images may not contain")
+                write!(f, "it tried to make a device node, which RUN cannot do: use COPY or ADD")
             }
             Violation::SystemCall(name) => write!(f, "it called {name}, which RUN may not use"),
             Violation::LeftProcesses(names) => write!(
@@ -93,6 +95,9 @@ impl fmt::Display for Violation {
                 names.join(", ")
             ),
             Violation::ProcessLimit(limit) => write!(f, "it ran into the limit of {limit} processes"),
+            Violation::TrueClock => {
+                write!(f, "the clock was not varied: this kernel does not let cairn shift it")
+            }
             Violation::Timeout(seconds) => write!(f, "it was stopped after {seconds} seconds"),
         }
     }

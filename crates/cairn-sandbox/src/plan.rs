@@ -76,6 +76,8 @@ pub struct Plan {
     pub special: Vec<CString>,
     /// Rootless: something below is not for everybody to read.
     pub private: bool,
+    /// Some empty files stand for devices.
+    pub devices: bool,
     /// Rootless: what the command has changed so far.
     pub made: Option<OwnedFd>,
     pub filter: &'static [sock_filter],
@@ -184,6 +186,7 @@ impl Plan {
                 .map(|path| c_string("below", path))
                 .collect::<Result<_, _>>()?,
             private: request.below.private,
+            devices: request.below.devices,
             made: None,
             filter: filter::program(filter::Kind {
                 rootless: rootless || request.emulation.is_some() && request.uid == 0,
@@ -191,6 +194,7 @@ impl Plan {
                 private: rootless && request.uid != 0 && request.below.private,
                 varied: request.conditions.need_answers(),
                 uname: machine::uname(request).is_some(),
+                devices: request.below.devices,
             }),
             clock_ahead: request.conditions.clock_ahead,
             first_run: first_run(),

@@ -29,6 +29,8 @@ pub enum Message<'a> {
     Left { names: &'a [u8] },
     /// No more processes could be had.
     ProcessLimit,
+    /// The clock of a process could not be shifted.
+    TrueClock,
     /// The command ended with this status, as `wait` gives it.
     Ended { status: i32 },
 }
@@ -42,6 +44,7 @@ impl<'a> Message<'a> {
             Message::Address { bytes } => (4, [0; 3], bytes),
             Message::Left { names } => (5, [0; 3], names),
             Message::ProcessLimit => (6, [0; 3], &[]),
+            Message::TrueClock => (8, [0; 3], &[]),
             Message::Ended { status } => (7, [status as u32, 0, 0], &[]),
         }
     }
@@ -71,6 +74,7 @@ impl<'a> Message<'a> {
             5 => Message::Left { names: text },
             6 => Message::ProcessLimit,
             7 => Message::Ended { status: a as i32 },
+            8 => Message::TrueClock,
             _ => return None,
         })
     }
@@ -113,6 +117,7 @@ mod tests {
             Message::Address { bytes: &[2, 0, 0, 53] },
             Message::Left { names: b"sleep\0" },
             Message::ProcessLimit,
+            Message::TrueClock,
             Message::Ended { status: -1 },
         ];
         for report in sent {

@@ -119,6 +119,9 @@ pub struct LowerMetadata {
     pub special: BTreeSet<Vec<u8>>,
     /// Some file or directory may not be read by everybody.
     pub private: bool,
+    /// Even for root: some empty files stand for devices, which their attribute `user.cairn.device` names. The
+    /// command sees them as devices, but cannot use them.
+    pub devices: bool,
 }
 
 /// Something mounted inside the sandbox for one run.

@@ -258,11 +258,12 @@ impl Heard {
             Message::Left { names } => {
                 let names = names.split(|&byte| byte == 0).filter(|name| !name.is_empty());
                 let names = names.map(|name| String::from_utf8_lossy(name).into_owned()).collect();
-                self.fatal = Some(Violation::LeftProcesses(names));
+                self.fatal.get_or_insert(Violation::LeftProcesses(names));
             }
             Message::ProcessLimit => {
                 self.fatal = Some(Violation::ProcessLimit(request.limits.processes));
             }
+            Message::TrueClock => self.fatal = Some(Violation::TrueClock),
             Message::Ended { status } => self.status = status_of(status),
         }
     }

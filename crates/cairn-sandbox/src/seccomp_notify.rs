@@ -60,7 +60,7 @@ impl<'a> CallHandler<'a> {
             proc,
             noted: Noted::Nothing,
             has_told_address: false,
-            listing: Listing::default(),
+            listing: Listing::new(plan.devices),
             owners: Owners::new(plan, proc),
             priorities: Priorities::new(proc),
         }
@@ -145,8 +145,8 @@ impl<'a> CallHandler<'a> {
             }
             InterceptedCall::Processors => {
                 // On arm64 this is the only deferred call that every Go program starts with.
-                if cfg!(target_arch = "aarch64") && self.plan.clock_ahead != 0 {
-                    vdso::use_calls(self.proc, call.pid, false);
+                if cfg!(target_arch = "aarch64") {
+                    self.shift_clock(call);
                 }
                 call.processors(self.plan.cpus)
             }
@@ -154,9 +154,7 @@ impl<'a> CallHandler<'a> {
             InterceptedCall::Clock(form) => self.clock(form, call),
             InterceptedCall::Entries { wide } => self.entries(wide, call),
             InterceptedCall::Started => {
-                if self.plan.clock_ahead != 0 {
-                    vdso::use_calls(self.proc, call.pid, call.narrow);
-                }
+                self.shift_clock(call);
                 Answer::Continue
             }
             InterceptedCall::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)),
@@ -171,6 +169,17 @@ impl<'a> CallHandler<'a> {
                 Ok(()) => Answer::Continue,
                 Err(errno) => Answer::Error(errno),
             },
+        }
+    }
+
+    /// A build that saw the true time must not pass for one that saw another.
+    fn shift_clock(&self, call: &Call<'_>) {
+        if self.plan.clock_ahead != 0
+            && vdso::use_calls(self.proc, call.pid, call.narrow).is_none()
+            // A process that has just been killed reads no clock.
+            && sys::notice_is_valid(call.listener, call.id)
+        {
+            Message::TrueClock.send(&self.plan.report);
         }
     }
 
@@ -350,7 +359,8 @@ impl<'a> CallHandler<'a> {
         let shift = self
             .shift()
             .filter(|shift| shift.recent.contains(&stat.st_ctime) && stat.st_dev != self.owners.proc_device);
-        if shift.is_none() && (is_own || !self.plan.rootless && seen.special == 0) {
+        let device = if self.plan.devices { stat::Device::of(&file, &stat) } else { None };
+        if shift.is_none() && device.is_none() && (is_own || !self.plan.rootless && seen.special == 0) {
             return Answer::Continue;
         }
         let layout = match (to, call.narrow, wide) {
@@ -359,7 +369,7 @@ impl<'a> CallHandler<'a> {
             (_, true, true) => Layout::Narrow64,
             (_, true, false) => Layout::Narrow,
         };
-        stat::describe(&file, layout, seen, shift.as_ref())
+        stat::describe(&file, layout, seen, shift.as_ref(), device)
             .map_or_else(Answer::Error, |told| call.give(to, told.as_bytes()))
     }
 

@@ -5,9 +5,10 @@
 use std::mem::offset_of;
 use std::os::fd::OwnedFd;
 
+use rustix::fs::{Stat, getxattr, makedev};
 use rustix::io::Errno;
 
-use crate::owners::ApparentFile;
+use crate::owners::{ApparentFile, name_of};
 use crate::sys;
 
 /// How a call writes what it found.
@@ -100,12 +101,40 @@ impl Shift {
     }
 }
 
+/// The device that an empty file stands for.
+#[derive(Debug, Clone, Copy)]
+pub struct Device {
+    kind: u32,
+    major: u32,
+    minor: u32,
+}
+
+impl Device {
+    /// Reads the attribute that cairn's store gives it, such as `c:5:1`.
+    pub fn of(file: &OwnedFd, stat: &Stat) -> Option<Device> {
+        if stat.st_mode & libc::S_IFMT != libc::S_IFREG || stat.st_size != 0 {
+            return None;
+        }
+        let mut value = [0u8; 32];
+        let length = getxattr(name_of(file).as_c_str(), c"user.cairn.device", &mut value[..]).ok()?;
+        let mut fields = std::str::from_utf8(value.get(..length)?).ok()?.split(':');
+        let kind = if fields.next()? == "b" { libc::S_IFBLK } else { libc::S_IFCHR };
+        Some(Device { kind, major: fields.next()?.parse().ok()?, minor: fields.next()?.parse().ok()? })
+    }
+
+    /// Replaces the kind of file in the mode at `at`.
+    fn set_kind(self, bytes: &mut [u8], at: usize) {
+        bytes[at + 1] = bytes[at + 1] & 0x0f | (self.kind >> 8) as u8;
+    }
+}
+
 /// Describe an open file.
 pub fn describe(
     file: &OwnedFd,
     layout: Layout,
     seen: ApparentFile,
     shift: Option<&Shift>,
+    device: Option<Device>,
 ) -> Result<StatReply, Errno> {
     let mut told = StatReply { bytes: [0; 256], length: 256 };
     if let Layout::Extended { mask } = layout {
@@ -113,6 +142,11 @@ pub fn describe(
         put(&mut told.bytes, 20, seen.uid);
         put(&mut told.bytes, 24, seen.gid);
         told.bytes[29] |= (seen.special >> 8) as u8;
+        if let Some(device) = device {
+            device.set_kind(&mut told.bytes, 28);
+            put(&mut told.bytes, 128, device.major);
+            put(&mut told.bytes, 132, device.minor);
+        }
         if let Some(shift) = shift {
             shift.apply(&mut told.bytes, &[64, 80, 96, 112], 48);
         }
@@ -123,6 +157,10 @@ pub fn describe(
     put(&mut wide, offset_of!(libc::stat, st_uid), seen.uid);
     put(&mut wide, offset_of!(libc::stat, st_gid), seen.gid);
     wide[offset_of!(libc::stat, st_mode) + 1] |= (seen.special >> 8) as u8;
+    if let Some(device) = device {
+        device.set_kind(&mut wide, offset_of!(libc::stat, st_mode));
+        put(&mut wide, offset_of!(libc::stat, st_rdev), makedev(device.major, device.minor) as u32);
+    }
     if let Some(shift) = shift {
         shift.apply(&mut wide, &[72, 88, 104], 64);
     }

@@ -43,27 +43,27 @@ const FUNCTIONS: [Function; 4] = [
     (b"__vdso_time", Some(201), Some(13)),
 ];
 
-/// Rewrites the vDSO of process `pid`, `narrow` if it is a 32-bit one. What cannot be
-/// rewritten stays: the process then reads the true time.
-pub fn use_calls(proc: BorrowedFd<'_>, pid: u32, narrow: bool) {
+/// Rewrites the vDSO of process `pid`, `narrow` if it is a 32-bit one. `None` if it can still read the true time.
+pub fn use_calls(proc: BorrowedFd<'_>, pid: u32, narrow: bool) -> Option<()> {
     let open = |file: &[u8], flags| {
         let mut path: Text<48> = Text::new();
         path.push_number(pid).push(file);
         openat(proc, path.as_c_str(), flags | OFlags::CLOEXEC, Mode::empty()).ok()
     };
-    let Some(vector) = open(b"/auxv", OFlags::RDONLY) else { return };
-    let Some(base) = base(vector, narrow) else { return };
+    // Without a vDSO, it asks the kernel anyway.
+    let Some(base) = base(open(b"/auxv", OFlags::RDONLY)?, narrow) else { return Some(()) };
     let mut image = [0u8; SIZE];
     let length = sys::read_memory(pid, base, &mut image).or_else(|_| {
         // What lies behind it is not mapped.
         sys::read_memory(pid, base, &mut image[..SIZE / 2])
     });
-    let Ok(length) = length else { return };
-    let object = Object { bytes: &image[..length] };
-    let Some(memory) = open(b"/mem", OFlags::RDWR) else { return };
+    let object = Object { bytes: &image[..length.ok()?] };
+    let memory = open(b"/mem", OFlags::RDWR)?;
+    let mut is_written = true;
     object.rewrite(&mut |place, code| {
-        let _ = rustix::io::pwrite(&memory, code, base + place as u64);
-    });
+        is_written &= rustix::io::pwrite(&memory, code, base + place as u64) == Ok(code.len());
+    })?;
+    is_written.then_some(())
 }
 
 /// The address of the vDSO, from the auxiliary vector: pairs of words, ended by zeroes.
@@ -89,24 +89,26 @@ struct Object<'a> {
 }
 
 impl Object<'_> {
-    /// Calls `write(place, code)` for every function that is there and does not say so yet.
-    fn rewrite(&self, write: &mut dyn FnMut(usize, &[u8])) {
-        let Some(wide) = self.is_wide() else { return };
-        let Some((symbols, strings)) = self.tables(wide) else { return };
+    /// Calls `write(place, code)` for every function that is there and does not say so yet. `None` if one has no
+    /// room for the code.
+    fn rewrite(&self, write: &mut dyn FnMut(usize, &[u8])) -> Option<()> {
+        let wide = self.is_wide()?;
+        let (symbols, strings) = self.tables(wide)?;
         let entry = if wide { 24 } else { 16 };
         // The names follow the symbols in every vDSO there has been.
         for at in (symbols..strings).step_by(entry) {
-            let Some((name, place, size)) = self.symbol(wide, at, strings) else { return };
+            let Some((name, place, size)) = self.symbol(wide, at, strings) else { break };
             let function = FUNCTIONS.iter().find(|function| function.0 == name);
             let call = function.and_then(|function| if wide { function.1 } else { function.2 });
             let Some(call) = call else { continue };
             let mut code = [0u8; 18];
             let length = stub(wide, call, &mut code);
-            let there = self.bytes.get(place..place + length);
-            if size >= length && there.is_some_and(|there| there != &code[..length]) {
+            let there = self.bytes.get(place..place + length).filter(|_| size >= length)?;
+            if there != &code[..length] {
                 write(place, &code[..length]);
             }
         }
+        Some(())
     }
 
     fn is_wide(&self) -> Option<bool> {
@@ -192,7 +194,9 @@ mod tests {
             .or_else(|_| sys::read_memory(pid, base, &mut image[..SIZE / 2]))
             .expect("own memory");
         let mut calls = Vec::new();
-        Object { bytes: &image[..length] }.rewrite(&mut |_, code| calls.push(number(&code[1..5])));
+        let rewritten =
+            Object { bytes: &image[..length] }.rewrite(&mut |_, code| calls.push(number(&code[1..5])));
+        assert_eq!(rewritten, Some(()));
         calls.sort_unstable();
         assert_eq!(calls, [96, 201, 228]);
     }
@@ -200,7 +204,7 @@ mod tests {
     #[test]
     fn an_object_that_is_none_is_left_alone() {
         for bytes in [&b""[..], b"\x7fELF", b"\x7fELF\x02", &[0x7f, b'E', b'L', b'F', 2, 255, 255, 255]] {
-            Object { bytes }.rewrite(&mut |_, _| panic!("nothing to write"));
+            assert_eq!(Object { bytes }.rewrite(&mut |_, _| panic!("nothing to write")), None);
         }
         let mut bytes = [0xffu8; 200];
         bytes[..5].copy_from_slice(b"\x7fELF\x02");
