@@ -31,6 +31,7 @@ use cairn_core::tree::{FileKind, Package};
 use cairn_packed::Packing;
 
 use crate::copy::archive;
+use crate::files::checkout::changed;
 use crate::sources::{SourceError, Sources};
 pub use foreign::Foreign;
 
@@ -219,8 +220,12 @@ pub(crate) fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
             fs::create_dir_all(directory)?;
         }
         match &entry.kind {
-            FileKind::File { executable, .. } => {
-                fs::copy(package.dir.join(&entry.path), &to)?;
+            FileKind::File { executable, digest } => {
+                let from =
+                    File::open(package.dir.join(&entry.path)).map_err(|_| changed(entry.path.as_bytes()))?;
+                if cairn_core::digest::copy(from, File::create(&to)?)?.0 != *digest {
+                    return Err(changed(entry.path.as_bytes()));
+                }
                 let mode = if *executable { 0o755 } else { 0o644 };
                 fs::set_permissions(&to, fs::Permissions::from_mode(mode))?;
             }

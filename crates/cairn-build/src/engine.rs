@@ -43,7 +43,6 @@ mod worklist;
 mod writers;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::fs::File;
 use std::path::Path;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, OnceLock};
@@ -279,12 +278,4 @@ impl Engine {
         }
         key.finish()
     }
-}
-
-/// Whether another process holds the exclusive lock `name` right now.
-fn is_locked(store: &Store, name: &str) -> bool {
-    use rustix::fs::{FlockOperation, flock};
-    File::open(store.home().join("locks").join(name)).is_ok_and(|file| {
-        matches!(flock(&file, FlockOperation::NonBlockingLockExclusive), Err(rustix::io::Errno::WOULDBLOCK))
-    })
 }

@@ -335,6 +335,9 @@ impl StepFailure {
                     "add --allow-network, or take dependencies from a lock file: docs/guides/applications.md",
                 )
             }
+            Cause::Command { refusal: Some(Violation::TrueClock), .. } => {
+                advice("to compare without another clock, add --same clock")
+            }
             Cause::Command { .. } if self.text.contains("setcap ") => vec![
                 Hint::from(
                     "images have no file capabilities, so remove setcap. Docker lets any user listen on any port",

@@ -1,9 +1,12 @@
-//! Garbage collection: what the package trees that use a store still need.
+//! Garbage collection: what the package trees and projects that use a store still need.
+
+pub mod pins;
 
 use crate::chain::Trees;
 use crate::engine::last_build;
 use crate::engine::roots_except;
 use crate::progress::Silent;
+use crate::record::BuildRecord;
 use crate::{Engine, Options};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
@@ -25,7 +28,7 @@ pub struct Retention {
     pub dry_run: bool,
     /// Also keep what was used in so many days.
     pub keep_days: Option<u32>,
-    /// Treat a missing tree as deleted, even if its disk may be unmounted.
+    /// Treat a missing tree or Dockerfile as deleted, even if it may be moved or on an unmounted disk.
     pub forget_missing: bool,
 }
 
@@ -44,13 +47,14 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Retention, report: &dyn 
     all_known &= keep_other_platforms(own, platform, &store, &mut kept, report)?;
     let mut trees = BTreeSet::from([own.to_owned()]);
     for root in store.users().into_iter().chain(StatCache::trees(&memory)) {
-        if !trees.insert(root.clone()) {
+        if keep_pins(&store, &root, policy, &mut kept, report) || !trees.insert(root.clone()) {
             continue;
         }
         let shown = visible(root.display().to_string());
         let last_build = last_build::key(&root);
         if root.exists() && store.get_step(&last_build).is_ok_and(|record| record.is_some()) {
             kept.roots.push(last_build);
+            pins::keep_project(&root, &mut kept);
             kept.logs.insert(application::log_name(&root).flat());
             if !application::is_tree(&root) {
                 continue;
@@ -91,8 +95,42 @@ pub fn collect(mut engine: Engine, own: &Path, policy: &Retention, report: &dyn 
         // It only saves time.
         let _ = StatCache::keep_only(&memory, &trees);
     }
+    let records = store.records().map_err(doing("read the store"))?;
     let store = Arc::into_inner(store).expect("only the engines had it besides");
-    store.collect_reporting(&kept, policy.dry_run, report).map_err(doing("remove what is not needed"))
+    let freed = store.collect(&kept, policy.dry_run, report).map_err(doing("remove what is not needed"))?;
+    let finished = records.iter().filter_map(|(_, record)| BuildRecord::decode(record));
+    let lost = finished.filter(|record| freed.blobs.contains(&record.image) && !record.name.is_test());
+    let verb = if policy.dry_run { "Would remove" } else { "Removed" };
+    let lines = lost.map(|record| format!("{verb} the image {}@{}", record.name, record.image));
+    lines.collect::<BTreeSet<_>>().iter().for_each(|line| report.note(line));
+    Ok(freed)
+}
+
+/// If `path` is that of a known Dockerfile, adds what its project pins and returns true.
+fn keep_pins(
+    store: &Store,
+    path: &Path,
+    policy: &Retention,
+    kept: &mut GcRoots,
+    report: &dyn Report,
+) -> bool {
+    let Ok(Some(own)) = store.get_step(&pins::key(path)) else { return false };
+    if path.is_file() {
+        pins::keep_file(path, kept);
+        pins::keep_project(path.parent().unwrap_or(path), kept);
+    } else if own.is_empty() || policy.forget_missing {
+        if !policy.dry_run {
+            store.unregister(path);
+        }
+        return true;
+    } else {
+        let shown = visible(path.display().to_string());
+        report.note(&format!(
+            "{shown} is not there; keeping the images that it pinned (if deleted: --forget-missing)"
+        ));
+    }
+    kept.roots.push(pins::key(path));
+    true
 }
 
 /// The same as [`keep`] for the platforms besides `done` that the tree records, or that this store has built for.

@@ -95,7 +95,8 @@ fn a_failing_step_says_where_why_and_what_it_printed_and_is_where_the_next_build
     assert_eq!(error.kind(), Kind::Failed);
     assert!(error.hint().is_some_and(|hint| hint.contains("cairn log core/broken")));
     let name: Name = "core/broken".parse().expect("a good name");
-    let log = cairn_build::logs::last(&area.store().logs(), &name).expect("readable").expect("a step ran");
+    let build = cairn_build::logs::last_build(&area.store(), &name, None).expect("a step ran");
+    let log = cairn_build::logs::list(&build).expect("readable").pop().expect("a step ran");
     assert_eq!(
         (log.state.as_str(), cairn_build::logs::tail(&log.path).join("")),
         ("failed", "last words".into())

@@ -11,14 +11,15 @@
 //!   sources/sha256/HEX fetched files
 //!   users/HEX          the path of a package tree that uses the store
 //!   logs/              what commands printed
-//!   locks/             one file for each named lock and each [`Claim`], and `store`
+//!   locks/             one file for each named lock, and `store`
+//!   claims/            the trees that builds are using: see [`Claim`]
 //!   dirty/             one file for each process whose writes may not be on disk yet
 //!   unchecked/         marks of what a crash of the machine can have damaged
 //!   tmp/               whatever is not finished
 //! ```
 //!
 //! Everything is written under `tmp/` and renamed when whole, so a process killed at
-//! any moment leaves nothing half done outside `tmp/`. Blobs and sources are re-hashed
+//! any moment leaves nothing half done outside `tmp/`, and the next one clears that. Blobs and sources are re-hashed
 //! when they are opened, records carry a checksum: a flipped byte is found before it
 //! is used. Trees cannot be checked that cheaply: they are compared with their sums by
 //! [`Store::verify`], and once when they are needed after a crash of the machine or in a copy of the store.
@@ -33,10 +34,11 @@ mod copied;
 mod dirty;
 mod gc;
 mod hashing;
-mod lock;
+pub mod lock;
 mod private;
 mod references;
 mod remove;
+mod scratch;
 mod step;
 mod sum;
 mod tree;
@@ -55,8 +57,9 @@ pub use blob::BlobWriter;
 pub use claims::{Claim, Removal};
 pub use gc::{Freed, GcRoots};
 pub use lock::{Guard, Lock};
+pub use references::mentioned;
 pub use remove::remove_all;
-pub use tree::TempDir;
+pub use scratch::TempDir;
 pub use verify::{Examined, Problem};
 
 /// Why the store cannot do what was asked.
@@ -66,7 +69,7 @@ pub enum Error {
     Io { action: &'static str, path: PathBuf, source: io::Error },
     #[error("{digest} is not in the store")]
     Missing { digest: Digest },
-    #[error("{path} is damaged: its content is {got}", path = path.display())]
+    #[error("{path} is damaged: its content is {got}. Run cairn fsck --delete, then repeat this command", path = path.display())]
     Damaged { path: PathBuf, got: Digest },
     #[error("expected {expected}, got {got}")]
     WrongDigest { expected: Digest, got: Digest },
@@ -113,6 +116,7 @@ pub struct Store {
     root: bool,
     /// Some things may have marks in `unchecked/`.
     doubts: bool,
+    scratch: scratch::Scratch,
     /// Held while the store is open, so that `gc` removes nothing under our feet.
     users: Guard,
     /// Dropped after `users`: it looks whether anybody else is left.
@@ -132,8 +136,12 @@ impl Store {
             copied::detect(home)?;
         }
         let users = lock::acquire(&home.join("locks/store"), Lock::Shared)?;
+        if writable {
+            scratch::sweep(home);
+        }
         let dirty = dirty::Marker::new(home);
-        Ok(Store { home: home.to_owned(), root, doubts: unchecked::any(home), users, dirty })
+        let scratch = scratch::Scratch::new(home, dirty.nonce());
+        Ok(Store { home: home.to_owned(), root, doubts: unchecked::any(home), scratch, users, dirty })
     }
 
     /// The directory that holds the store.
@@ -161,6 +169,11 @@ impl Store {
     pub fn lock(&self, name: &str, lock: Lock) -> Result<Guard> {
         debug_assert!(name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-'));
         lock::acquire(&self.home.join("locks").join(name), lock)
+    }
+
+    /// Whether somebody holds the lock `name` exclusively right now.
+    pub fn is_locked(&self, name: &str) -> bool {
+        lock::is_held(&self.home.join("locks").join(name))
     }
 
     /// Waits until no other process uses the store, and keeps all others out until this

@@ -16,6 +16,7 @@ use cairn_core::parallel;
 use cairn_core::store::Freed;
 use cairn_core::tree::application::records;
 use cairn_core::tree::{Name, Package, Tree};
+use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 /// Without `--cpus`, commands see this many, and also the idle ones.
@@ -127,7 +128,7 @@ impl Workspace {
     }
 
     /// The file that says how long packages take. It need not exist.
-    pub fn times(&self) -> std::path::PathBuf {
+    pub fn times(&self) -> PathBuf {
         self.root().map(|root| root.join("times.tsv")).unwrap_or_default()
     }
 
@@ -146,6 +147,10 @@ impl Workspace {
             package.application.is_some() || package.pins().count() > package.cross_inputs().count()
         });
         if has_pins && !self.options.is_second_build {
+            for package in tree.packages.values().filter(|package| package.application.is_some()) {
+                // A full or read-only disk is reported by whatever needs the space, and a finished image needs none.
+                let _ = gc::pins::remember(self.store()?, Path::new(&package.recipe.path));
+            }
             return self.fetch_pins(tree, targets, offline);
         }
         Ok(Vec::new())

@@ -1,5 +1,6 @@
 //! Where things are: the project's directory and the store.
 
+use cairn_build::reproduce::second_site;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::Store;
 use cairn_core::tree::application::is_tree;
@@ -47,9 +48,11 @@ fn default_home() -> Result<PathBuf> {
 /// The store, made if it is not there yet.
 pub fn open_store(named: Option<&Path>) -> Result<Store> {
     let home = named.map_or_else(default_home, |home| Ok(home.to_owned()))?;
-    Store::open(&home).map_err(|error| {
+    let store = Store::open(&home).map_err(|error| {
         let hint = error.hint();
         let failure = doing(format!("open the store {}", home.display()))(error);
         hint.into_iter().fold(failure, Failure::hint)
-    })
+    })?;
+    second_site::sweep_usual(store.home());
+    Ok(store)
 }

@@ -38,7 +38,7 @@ impl Package<'_> {
         let plan = self.plan(None)?;
         let (layers, steps, lineage) = match self.engine.options.foreign {
             None => {
-                let mut build = Build::new(self, &plan, true)?;
+                let mut build = Build::new(self, &plan, true);
                 let files = build.run();
                 if self.source.application.is_some() {
                     super::last_build::remember(self, &build.found)?;
@@ -112,7 +112,7 @@ impl Package<'_> {
             ImageRef::Digest { digest, .. } => Some(*digest),
         };
         let image = |image: &ImageRef| Some((digest(image)?, self.image(image).ok()?));
-        let mut logs = Logs::new(&self.engine.store.logs(), &self.source.log_name());
+        let mut logs = Logs::new(&self.engine.store, self.source);
         let text = format!("{} build", engine.name());
         let (mut entry, _) = logs.start(self.name.as_str(), &text)?;
         self.tell(&Event::Log { package: self.name.clone(), path: entry.path.clone() });

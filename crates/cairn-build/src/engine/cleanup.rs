@@ -7,6 +7,7 @@
 //!                  its trees are spare ──> each goes when no unfinished package wants it and nobody has claimed it
 //! ```
 //!
+//! The steps of a package that failed or was interrupted stay until it is finished, whoever else shares them.
 //! Images stay as blobs, from which a later build unpacks them again. Logs and records stay too.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,7 +19,7 @@ use cairn_core::plan::ImageRef;
 use cairn_core::store;
 use cairn_core::tree::{self, Name};
 
-use super::package::{BUILD_LOCK, Package, Use};
+use super::package::{Package, Use};
 use super::{Built, Engine};
 use crate::progress::Event;
 use crate::steps::Key;
@@ -27,7 +28,7 @@ use crate::steps::Key;
 /// that lead to it.
 ///
 /// A step's key is known only once the steps before it have run. Its trail is known in advance, and tells which
-/// packages may share the step. A wrong guess costs disk or time, and never changes a result.
+/// packages may share the step. A wrong guess costs only disk or time.
 pub fn trails(recipe: &Recipe) -> BTreeMap<u32, Digest> {
     let mut found = BTreeMap::new();
     let mut stages: Vec<(String, Digest)> = Vec::new();
@@ -73,17 +74,40 @@ pub struct Cleanup<'a> {
     state: Mutex<State>,
 }
 
+#[derive(Default)]
 struct State {
-    /// What each package that is not finished may use.
-    wanted: BTreeMap<Name, BTreeSet<Use>>,
+    /// What each package that is not finished may use, and how many of them may use each thing.
+    unfinished: BTreeMap<Name, BTreeSet<Use>>,
+    wanted: BTreeMap<Use, usize>,
     spare: BTreeMap<Digest, BTreeSet<Use>>,
+    /// Spare trees, each under one wanted use that keeps it. They are not looked at again until that use ends.
+    waiting: BTreeMap<Use, Vec<Digest>>,
+    /// The other spare trees.
+    due: BTreeSet<Digest>,
+}
+
+impl State {
+    fn release(&mut self, uses: impl IntoIterator<Item = Use>) {
+        for purpose in uses {
+            let count = self.wanted.entry(purpose.clone()).or_insert(1);
+            *count -= 1;
+            if *count == 0 {
+                self.wanted.remove(&purpose);
+                self.due.extend(self.waiting.remove(&purpose).unwrap_or_default());
+            }
+        }
+    }
 }
 
 impl<'a> Cleanup<'a> {
     /// For a build of these packages.
     pub fn new<'n>(engine: &'a Engine, names: impl Iterator<Item = &'n Name>) -> Self {
-        let wanted = names.map(|name| (name.clone(), uses(&engine.tree.packages[name]))).collect();
-        Self { engine, state: Mutex::new(State { wanted, spare: BTreeMap::new() }) }
+        let unfinished = names.map(|name| (name.clone(), uses(&engine.tree.packages[name]))).collect();
+        let mut state = State { unfinished, ..State::default() };
+        for purpose in state.unfinished.values().flatten() {
+            *state.wanted.entry(purpose.clone()).or_default() += 1;
+        }
+        Self { engine, state: Mutex::new(state) }
     }
 
     /// A package has ended. `built` is `None` if it failed; its steps then stay, for the next attempt.
@@ -96,14 +120,19 @@ impl<'a> Cleanup<'a> {
             package.keep_trees();
             used.clear();
         }
+        let is_over = built.is_some() || self.engine.options.discard_steps;
+        if is_over {
+            self.engine.store.end_begun(&package.attempt());
+        }
         // Its own claim would stand in the way.
         drop(package);
         let mut state = self.state.lock().expect("no panic while it is held");
-        if built.is_some() || self.engine.options.discard_steps {
-            state.wanted.remove(name);
+        if is_over && let Some(uses) = state.unfinished.remove(name) {
+            state.release(uses);
         }
         for (tree, purpose) in used {
             state.spare.entry(tree).or_default().insert(purpose);
+            state.due.insert(tree);
         }
         if let Err(error) = self.sweep(&mut state) {
             let text = format!("cannot remove its steps, so they stay until cairn gc: {error}");
@@ -114,29 +143,30 @@ impl<'a> Cleanup<'a> {
     /// Nothing more is built. Only the steps of packages that did not finish are still worth keeping.
     pub fn finish(self) {
         let mut state = self.state.lock().expect("no panic while it is held");
-        for uses in state.wanted.values_mut() {
-            uses.retain(|purpose| matches!(purpose, Use::Step(_)) && !self.engine.options.discard_steps);
-        }
+        let uses = std::mem::take(&mut state.unfinished).into_values().flatten();
+        state.release(
+            uses.filter(|purpose| matches!(purpose, Use::Image(_)) || self.engine.options.discard_steps),
+        );
         // `after` has warned of a store from which nothing can be removed.
         let _ = self.sweep(&mut state);
     }
 
-    fn sweep(&self, State { wanted, spare }: &mut State) -> Result<(), store::Error> {
-        let is_wanted = |uses: &BTreeSet<Use>| wanted.values().any(|wanted| !wanted.is_disjoint(uses));
-        let due: Vec<Digest> =
-            spare.iter().filter(|(_, uses)| !is_wanted(uses)).map(|(tree, _)| *tree).collect();
+    fn sweep(&self, State { wanted, spare, waiting, due, .. }: &mut State) -> Result<(), store::Error> {
+        due.retain(|tree| {
+            let Some(uses) = spare.get(tree) else { return false };
+            let Some(purpose) = uses.iter().find(|purpose| wanted.contains_key(purpose)) else { return true };
+            waiting.entry(purpose.clone()).or_default().push(*tree);
+            false
+        });
         if due.is_empty() {
             return Ok(());
         }
         let store = &self.engine.store;
         let removal = store.removal()?;
-        // Earlier releases claim nothing, so one that is building may be using any tree.
-        if removal.has_unclaimed_lock(BUILD_LOCK)? {
-            return Ok(());
-        }
-        for tree in due {
+        for tree in due.clone() {
             if store.get_step(&mark(&tree))?.is_some() || removal.remove(&tree)? {
                 spare.remove(&tree);
+                due.remove(&tree);
             }
         }
         Ok(())

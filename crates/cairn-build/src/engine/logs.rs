@@ -1,18 +1,24 @@
-//! What the steps of a package printed, one file a step.
+//! What the steps of a build printed, one file a step.
 //!
 //! ```text
-//! logs/core-zlib/index          one line a step: FILE TAB STATE TAB LINE TAB TEXT
-//! logs/core-zlib/003.log
+//! logs/core-zlib/TIME-PLACE/index      one line a step: FILE TAB STATE TAB LINE TAB TEXT; locked during the build
+//! logs/core-zlib/TIME-PLACE/003.log
 //! ```
 //!
-//! The directory holds the last build that really ran something. `STATE` is `running`,
-//! `done` or `failed`; the last line of a step counts.
+//! Each build that really runs something has a directory. `PLACE` stands for the package's directory, since clones
+//! can share a store. `STATE` is `running`, `done` or `failed`; the last line of a step counts.
 
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
+use std::time::{SystemTime, UNIX_EPOCH};
 
-use cairn_core::tree::Name;
+use cairn_core::digest::Digest;
+use cairn_core::store::{Guard, Lock, Store, lock};
+use cairn_core::tree::{Name, Package};
+
+/// How many earlier builds of a name keep their logs, if they were made in other places.
+const OTHER_BUILDS: usize = 8;
 
 /// How many lines of a log an error shows.
 pub const TAIL_LINES: usize = 20;
@@ -23,11 +29,16 @@ const TAIL_BYTES: u64 = 256 * 1024;
 /// How many of the compilers' errors above the last lines are shown with them.
 const ERRORS_ABOVE: usize = 3;
 
-/// The logs of one package.
+/// The logs of one build.
 #[derive(Debug)]
-pub struct Logs {
-    directory: PathBuf,
-    next: u32,
+pub struct Logs<'a> {
+    store: &'a Store,
+    name: Name,
+    place: String,
+    /// Its directory and the lock on its index, from the first step that runs.
+    open: Option<(PathBuf, Guard)>,
+    /// The log of each step.
+    paths: Vec<PathBuf>,
 }
 
 /// One step in the index.
@@ -35,7 +46,7 @@ pub struct Logs {
 pub struct Entry {
     /// Its output.
     pub path: PathBuf,
-    /// `running`, `done` or `failed`.
+    /// `running`, `interrupted`, `done` or `failed`.
     pub state: String,
     /// Where it stands in the recipe, as `path:line`.
     pub place: String,
@@ -43,21 +54,40 @@ pub struct Entry {
     pub text: String,
 }
 
-impl Logs {
-    /// Logs for `name`, below the directory `logs` of a store. What an earlier build
-    /// left is removed with the first step that runs.
-    pub fn new(logs: &Path, name: &Name) -> Self {
-        Self { directory: logs.join(name.flat()), next: 0 }
+impl<'a> Logs<'a> {
+    pub fn new(store: &'a Store, package: &Package) -> Self {
+        Self { store, name: package.log_name(), place: place(&package.dir), open: None, paths: Vec::new() }
+    }
+
+    /// Makes the directory, in place of those of earlier builds.
+    fn begin(&self) -> io::Result<(PathBuf, Guard)> {
+        for (age, earlier) in builds(self.store, &self.name).iter().enumerate() {
+            if (is_from(earlier, &self.place) || age >= OTHER_BUILDS) && !is_running(earlier) {
+                // Another build may be removing it too.
+                let _ = fs::remove_dir_all(earlier);
+            }
+        }
+        // It gets its name once it is locked, so that no other build takes it for an earlier one.
+        let tmp = self.store.tmp_dir().map_err(io::Error::other)?;
+        let index = lock::acquire(&tmp.path().join("index"), Lock::Exclusive).map_err(io::Error::other)?;
+        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_nanos();
+        let all = self.store.logs().join(self.name.flat());
+        let directory = all.join(format!("{now:016x}-{}", self.place));
+        fs::create_dir_all(all)?;
+        fs::rename(tmp.path(), &directory)?;
+        Ok((directory, index))
+    }
+
+    /// The log of the step that was started last.
+    pub fn latest(&self) -> Option<PathBuf> {
+        self.paths.last().cloned()
     }
 
     /// Starts the log of a step.
     pub fn start(&mut self, place: &str, text: &str) -> io::Result<(Entry, File)> {
-        if self.next == 0 {
-            let _ = fs::remove_dir_all(&self.directory);
-            fs::create_dir_all(&self.directory)?;
-        }
-        self.next += 1;
-        let path = self.directory.join(format!("{:03}.log", self.next));
+        let open = self.open.take().map_or_else(|| self.begin(), Ok)?;
+        let path = self.open.insert(open).0.join(format!("{:03}.log", self.paths.len() + 1));
+        self.paths.push(path.clone());
         let file = OpenOptions::new().create(true).append(true).open(&path)?;
         let entry = Entry {
             path,
@@ -78,16 +108,41 @@ impl Logs {
     fn note(&self, entry: &Entry) -> io::Result<()> {
         let file = entry.path.file_name().unwrap_or_default().to_string_lossy();
         let line = format!("{file}\t{}\t{}\t{}\n", entry.state, entry.place, entry.text);
-        // Another process that builds a package of this name may have cleared it.
-        fs::create_dir_all(&self.directory)?;
-        let index = self.directory.join("index");
-        OpenOptions::new().create(true).append(true).open(index)?.write_all(line.as_bytes())
+        OpenOptions::new().append(true).open(entry.path.with_file_name("index"))?.write_all(line.as_bytes())
     }
 }
 
-/// The steps of the last build of `name` that ran something, in order.
-pub fn list(logs: &Path, name: &Name) -> io::Result<Vec<Entry>> {
-    let directory = logs.join(name.flat());
+fn place(dir: &Path) -> String {
+    Digest::of(dir.as_os_str().as_encoded_bytes()).hex()[..8].to_owned()
+}
+
+fn is_from(build: &Path, place: &str) -> bool {
+    build.to_string_lossy().ends_with(place)
+}
+
+/// The directories of the builds of `name`, newest first.
+fn builds(store: &Store, name: &Name) -> Vec<PathBuf> {
+    let entries = fs::read_dir(store.logs().join(name.flat())).into_iter().flatten().flatten();
+    let mut found: Vec<_> = entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
+    found.sort_by(|a, b| b.cmp(a));
+    found
+}
+
+/// The directory of the last build of `name` that ran something: of the package in `dir`, or else of any.
+pub fn last_build(store: &Store, name: &Name, dir: Option<&Path>) -> Option<PathBuf> {
+    let builds = builds(store, name);
+    let own = dir.map(place).and_then(|place| builds.iter().find(|build| is_from(build, &place)));
+    own.or(builds.first()).cloned()
+}
+
+/// Whether the build with this directory is still going on.
+pub fn is_running(build: &Path) -> bool {
+    lock::is_held(&build.join("index"))
+}
+
+/// The steps of the build with this directory, in order.
+pub fn list(directory: &Path) -> io::Result<Vec<Entry>> {
+    let is_over = !is_running(directory);
     let index = match fs::read_to_string(directory.join("index")) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
         index => index?,
@@ -102,14 +157,10 @@ pub fn list(logs: &Path, name: &Name) -> io::Result<Vec<Entry>> {
             None => entries.push(entry),
         }
     }
+    for entry in entries.iter_mut().filter(|entry| is_over && entry.state == "running") {
+        entry.state = "interrupted".to_owned();
+    }
     Ok(entries)
-}
-
-/// The step a person asks for: the one that failed, otherwise the last one.
-pub fn last(logs: &Path, name: &Name) -> io::Result<Option<Entry>> {
-    let entries = list(logs, name)?;
-    let failed = entries.iter().rfind(|entry| entry.state == "failed");
-    Ok(failed.or(entries.last()).cloned())
 }
 
 /// The last lines of a log, with the first errors that stand above them: parallel compilers go on after one,
@@ -143,39 +194,56 @@ fn is_compilers_error(line: &str) -> bool {
 mod tests {
     use super::*;
 
-    #[test]
-    fn the_failed_step_is_the_one_shown() {
-        let directory = std::env::temp_dir().join(format!("cairn-logs-{}", std::process::id()));
-        let name: Name = "core/zlib".parse().expect("a good name");
-        let run = || -> io::Result<()> {
-            assert_eq!(last(&directory, &name)?, None);
-            let mut logs = Logs::new(&directory, &name);
-            let (mut first, mut out) = logs.start("Containerfile:3", "RUN\tone\ntwo")?;
-            for line in 0..100 {
-                writeln!(out, "line {line}")?;
-            }
-            logs.end(&mut first, false)?;
-            let (mut second, _) = logs.start("Containerfile:4", "RUN three")?;
-            logs.end(&mut second, true)?;
-            let shown = last(&directory, &name)?.expect("two steps were logged");
-            assert_eq!((shown.text.as_str(), shown.state.as_str()), ("RUN one two", "failed"));
-            assert_eq!(tail(&shown.path).len(), TAIL_LINES);
-            assert_eq!(tail(&shown.path)[19], "line 99");
-            assert_eq!(list(&directory, &name)?.len(), 2);
+    fn with_store(name: &str, test: impl FnOnce(&Store) -> io::Result<()>) {
+        let home = std::env::temp_dir().join(format!("cairn-logs-{name}-{}", std::process::id()));
+        let result = test(&Store::open(&home).expect("it opens"));
+        fs::remove_dir_all(&home).expect("just written");
+        result.expect("the temporary directory is writable");
+    }
 
-            let (mut third, mut out) = logs.start("Containerfile:5", "RUN make")?;
+    fn logs<'a>(store: &'a Store, dir: &str) -> Logs<'a> {
+        let name = "core/zlib".parse().expect("a good name");
+        Logs { store, name, place: place(Path::new(dir)), open: None, paths: Vec::new() }
+    }
+
+    #[test]
+    fn each_clone_finds_its_own_last_build() {
+        with_store("clones", |store| {
+            let steps = |dir: &str| -> io::Result<Vec<String>> {
+                let build = last_build(store, &logs(store, dir).name, Some(Path::new(dir))).expect("one ran");
+                Ok(list(&build)?.iter().map(|entry| format!("{} {}", entry.text, entry.state)).collect())
+            };
+            let mut first = logs(store, "/one");
+            let (mut entry, _) = first.start("Containerfile:3", "RUN\tone\ntwo")?;
+            logs(store, "/other").start("Containerfile:3", "RUN other")?;
+            assert_eq!(
+                [steps("/one")?, steps("/other")?],
+                [["RUN one two running"], ["RUN other interrupted"]]
+            );
+            assert_eq!(steps("/third")?, steps("/other")?);
+
+            logs(store, "/one").start("Containerfile:3", "RUN beside")?;
+            first.end(&mut entry, false)?;
+            assert!(entry.path.exists(), "a running build keeps its logs");
+            drop(first);
+            logs(store, "/one").start("Containerfile:3", "RUN again")?;
+            assert!(!entry.path.exists() && steps("/other")? == ["RUN other interrupted"]);
+            Ok(())
+        });
+    }
+
+    #[test]
+    fn the_tail_has_the_error_that_scrolled_away() {
+        with_store("tail", |store| {
+            let (entry, mut out) = logs(store, "/one").start("Containerfile:5", "RUN make")?;
             writeln!(out, "a.c:3:1: error: unknown type name 'x'")?;
             for line in 0..100 {
                 writeln!(out, "b.c:{line}: warning: unused")?;
             }
-            logs.end(&mut third, false)?;
-            let shown = last(&directory, &name)?.expect("a third step was logged");
-            assert_eq!(tail(&shown.path)[0], "a.c:3:1: error: unknown type name 'x'");
-            assert_eq!(tail(&shown.path).len(), TAIL_LINES + 1);
+            let tail = tail(&entry.path);
+            assert_eq!(tail[0], "a.c:3:1: error: unknown type name 'x'");
+            assert_eq!(tail[TAIL_LINES..], ["b.c:99: warning: unused"]);
             Ok(())
-        };
-        let result = run();
-        fs::remove_dir_all(&directory).expect("just written");
-        result.expect("the temporary directory is writable");
+        });
     }
 }

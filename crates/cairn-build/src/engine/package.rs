@@ -16,9 +16,7 @@ use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::progress::Event;
 use crate::record::{BuildRecord, Origin};
-
-/// The lock on a definition is this, followed by its digest.
-pub(super) const BUILD_LOCK: &str = "build-";
+use crate::steps::Key;
 
 /// Why a package uses a tree.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -132,14 +130,24 @@ impl Package<'_> {
     }
 
     /// Only one process builds a definition at a time.
-    pub(super) fn lock(&self) -> Result<Guard, Error> {
-        // This tells a removal that the lock's holder claims its trees.
-        self.claim.add(&self.definition)?;
-        let name = format!("{BUILD_LOCK}{}", self.definition.hex());
-        if super::is_locked(&self.engine.store, &name) {
+    pub(super) fn lock(&self) -> Result<Guard, store::Error> {
+        self.take_turn("build", &self.definition)
+    }
+
+    /// Waits until no other build is making `what`, which is of this `kind`.
+    pub(super) fn take_turn(&self, kind: &str, what: &Digest) -> Result<Guard, store::Error> {
+        let name = format!("{kind}-{}", what.hex());
+        if self.engine.store.is_locked(&name) {
             self.tell(&Event::Waiting { package: self.name.clone() });
         }
-        Ok(self.engine.store.lock(&name, Lock::Exclusive)?)
+        self.engine.store.lock(&name, Lock::Exclusive)
+    }
+
+    /// Names the work on this package in this directory, which goes on from one edit to the next.
+    pub(super) fn attempt(&self) -> Digest {
+        let mut key = Key::new("attempt");
+        key.bytes(self.source.dir.as_os_str().as_encoded_bytes()).text(self.source.log_name().as_str());
+        key.finish()
     }
 
     /// Claims a tree until this is dropped. That must come before asking whether the tree is there.

@@ -52,7 +52,7 @@ impl Engine {
         let _lock = package.lock()?;
         let started = Instant::now();
         let plan = package.plan(Some(stage))?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan))?;
+        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
         let stage = build.stage_name(plan.stages.len() - 1);
         let estimate_name = format!("{name}:{stage}");
         let estimates = vec![self.estimate(&estimate_name)];
@@ -89,7 +89,7 @@ impl Engine {
         }
         let package = self.package(name, self.finished_needs(name)?);
         let plan = package.plan(stage)?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan))?;
+        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
         build.look = true;
         let stage = build.stage_name(plan.stages.len() - 1);
         let part = |steps| Part { name: name.clone(), stage, steps, seconds: 0.0 };
@@ -114,7 +114,7 @@ impl Engine {
                 return Ok(Vec::new());
             }
             let plan = package.plan(None)?;
-            let mut build = Build::new(package, &plan, true)?;
+            let mut build = Build::new(package, &plan, true);
             build.look = true;
             // It ends with the first step that is missing, which is what is asked here.
             let _ = build.run();

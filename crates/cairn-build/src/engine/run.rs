@@ -205,6 +205,7 @@ impl Build<'_> {
         if ownership == Ownership::Logical || request.platform != Platform::NATIVE && request.uid == 0 {
             to_run.below = ownership::below(&engine.store, &request.chain, below, request.uid)?;
         }
+        to_run.below.devices = ownership::has_devices(&engine.store, request)?;
         engine.emulate(self.package.name, request.platform, &mut to_run)?;
         let outcome = match engine.options.secrets.provide(&request.secrets, &mut to_run) {
             Ok(()) => self.run_in_sandbox(at, &to_run),
@@ -219,6 +220,9 @@ impl Build<'_> {
         }
         if let Some(sizes) = &mut self.sizes {
             sizes.memory = sizes.memory.max(outcome.memory.unwrap_or(0));
+        }
+        if to_run.below.devices {
+            ownership::check_devices(root)?;
         }
         let mut links = links;
         bring_links_up(root, below, &outcome.owners)?;

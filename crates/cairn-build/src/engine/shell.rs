@@ -72,7 +72,7 @@ impl Engine {
         let needs = self.build_needs(name)?;
         let package = self.package(name, needs);
         let plan = package.plan(stage)?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan))?;
+        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
         let (place, files, failed) = match build.run() {
             Ok(files) => (plan.stages.len() - 1, files, None),
             Err(error) => match build.take_partial() {

@@ -23,10 +23,9 @@ use cairn_core::image;
 use cairn_core::plan::{self, Base, CopyFrom, ImageRef, Op, Plan};
 use cairn_core::store;
 
-use super::cleanup;
-use super::context::BuildContext;
 use super::measured::{self, Sizes, StepTime};
 use super::package::{Package, Use};
+use super::{cleanup, context};
 use crate::chain::{Chain, MAX_TREES, Tree, set_root_mode};
 use crate::copy::Copy;
 use crate::copy::upper::Upper;
@@ -53,13 +52,13 @@ pub struct Files {
 pub struct Build<'a> {
     pub(super) package: &'a Package<'a>,
     pub(super) plan: &'a Plan,
-    context: BuildContext,
+    context: View,
     /// What the steps of each stage give, by place in the plan.
     output: Vec<Output>,
     finished: Vec<Files>,
     /// The stage whose step failed, and its files before that step.
     partial: Option<(usize, Files)>,
-    pub(super) logs: Logs,
+    pub(super) logs: Logs<'a>,
     /// What has been taken from the store or executed, in order.
     times: Vec<StepTime>,
     /// That of all those steps together.
@@ -137,20 +136,16 @@ fn thread_cpu_time() -> Duration {
 
 impl<'a> Build<'a> {
     /// Prepares the build of `plan`. `image`: its last stage shall become an image.
-    pub fn new(package: &'a Package<'a>, plan: &'a Plan, image: bool) -> Result<Self, Error> {
-        let trees = &package.engine.trees;
-        let exact = package.engine.options.exact_modes;
-        let context = BuildContext::open(package.source, trees.ownership(), exact)
-            .map_err(|error| Error::Io(std::io::Error::other(error.to_string())))?;
-        let output = outputs(plan, image);
-        Ok(Self {
+    pub fn new(package: &'a Package<'a>, plan: &'a Plan, image: bool) -> Self {
+        let engine = package.engine;
+        Self {
             package,
             plan,
-            context,
-            output,
+            context: context::view(package.source, engine.trees.ownership(), engine.options.exact_modes),
+            output: outputs(plan, image),
             finished: Vec::new(),
             partial: None,
-            logs: Logs::new(&package.engine.store.logs(), &package.source.log_name()),
+            logs: Logs::new(&engine.store, package.source),
             times: Vec::new(),
             lineage: package.engine.builder.with(None),
             index: 0,
@@ -163,7 +158,7 @@ impl<'a> Build<'a> {
             origins: Origins::default(),
             caches: Default::default(),
             writers: Default::default(),
-        })
+        }
     }
 
     /// Executes all stages; gives the files of the last one.
@@ -275,15 +270,7 @@ impl<'a> Build<'a> {
 
     fn failure(&self, at: CurrentStep<'_>, cause: Cause) -> Error {
         let place = self.place(at);
-        let log = match &cause {
-            Cause::Command { .. } => {
-                crate::logs::last(&self.package.engine.store.logs(), &self.package.source.log_name())
-                    .ok()
-                    .flatten()
-                    .map(|entry| entry.path)
-            }
-            _ => None,
-        };
+        let log = self.logs.latest().filter(|_| matches!(cause, Cause::Command { .. }));
         Error::Step(Box::new(StepFailure {
             package: self.package.name.clone(),
             stage: self.stage_name(at.stage),
@@ -324,6 +311,9 @@ impl<'a> Build<'a> {
 
     /// Claims a tree that the step at hand makes or takes from the store.
     pub(super) fn hold(&self, tree: &Digest) -> Result<(), store::Error> {
+        if !self.look && !self.package.engine.options.discard_steps {
+            self.package.engine.store.keep_begun(&self.package.attempt(), tree)?;
+        }
         self.hold_for(tree, Use::Step(self.trail))
     }
 
@@ -359,7 +349,7 @@ impl<'a> Build<'a> {
     /// The view of `from`.
     pub fn view_of(&self, chain: Option<&Chain>) -> Result<View, Cause> {
         match chain {
-            None => Ok(self.context.view().clone()),
+            None => Ok(self.context.clone()),
             Some(chain) => Ok(self.package.engine.trees.view(chain)?),
         }
     }
@@ -368,9 +358,9 @@ impl<'a> Build<'a> {
     pub fn add_sources(&self, key: &mut Key, chain: Option<&Chain>, sources: &[String]) -> Result<(), Cause> {
         match chain {
             None if self.package.source.application.is_some() => {
-                self.context.add_reached(key, sources, &self.package.source.files)?;
+                context::add_reached(key, sources, &self.package.source.files);
             }
-            None => self.context.add_to(key, sources)?,
+            None => context::add_sources(key, sources, &self.context)?,
             Some(chain) => {
                 key.digests(&chain.ids());
             }
@@ -433,12 +423,20 @@ impl<'a> Build<'a> {
         files: &mut Files,
         make: impl FnOnce(&mut Self, &Path) -> Result<Made, Cause>,
     ) -> Result<(), Cause> {
-        if let Some(record) = self.known(&key)? {
+        let (engine, is_run) = (self.package.engine, matches!(at.step.op, Op::Run(_)));
+        let reuses = engine.reuses(self.package.name);
+        let (mut known, mut _turn) = (self.known(&key)?, None);
+        if known.is_none() && is_run && reuses && !self.look {
+            // Packages that begin alike run the command once, and so go on from the same tree.
+            _turn = Some(self.package.take_turn("step", &key)?);
+            known = self.known(&key)?;
+        }
+        if let Some(record) = known {
             if self.look {
                 let ids = record.layer.map(|(layer, _)| layer).into_iter().chain([record.tree]);
                 self.writers.extend(ids.map(|id| (id, at.step.clone())));
             }
-            self.sizes = self.sizes.filter(|_| !matches!(at.step.op, Op::Run(_)));
+            self.sizes = self.sizes.filter(|_| !is_run);
             self.done(at, Some(&record), true);
             self.found.extend([key, Origins::key(&record.tree)]);
             add(files, &record);
@@ -447,16 +445,17 @@ impl<'a> Build<'a> {
         self.may_execute()?;
         let (started, cpu_before) = (Instant::now(), thread_cpu_time());
         self.package.tell(&Event::StepStarted(self.shown(at)));
-        let engine = self.package.engine;
         let tmp = engine.store.tmp_dir()?;
         let root = new_root(tmp.path())?;
         self.origins = Origins::default();
         let made = make(self, &root)?;
-        if let Op::Run(_) = at.step.op {
+        if is_run {
             add_mount_points(&root, &engine.trees.view(&files.chain)?)?;
         }
-        let tree = if engine.reuses(self.package.name) { key } else { fresh(&key) };
-        let twins = engine.options.twins.as_ref().filter(|_| matches!(at.step.op, Op::Run(_)));
+        // Two runs of a command can leave different files. Later steps have the tree's name in their keys, so with
+        // a name of its own, none of them is reused on files that it never saw.
+        let tree = if reuses && !is_run { key } else { fresh(&key) };
+        let twins = engine.options.twins.as_ref().filter(|_| is_run);
         let lineage = engine.builder.with(twins.map(|twins| twins.image));
         let mut record =
             Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None, lineage };
@@ -526,7 +525,7 @@ impl<'a> Build<'a> {
     }
 
     /// The record of a step whose tree and layer are still there.
-    fn known(&self, key: &Digest) -> Result<Option<Record>, Cause> {
+    pub(super) fn known(&self, key: &Digest) -> Result<Option<Record>, Cause> {
         let engine = self.package.engine;
         if !engine.reuses(self.package.name) {
             return Ok(None);

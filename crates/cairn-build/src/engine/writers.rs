@@ -15,7 +15,7 @@ impl Engine {
     pub(crate) fn writers(&self, name: &Name, differences: &[Difference]) -> Option<Vec<Option<Step>>> {
         let package = self.package(name, self.finished_needs(name).ok()?);
         let plan = package.plan(None).ok()?;
-        let mut build = Build::new(&package, &plan, true).ok()?;
+        let mut build = Build::new(&package, &plan, true);
         build.look = true;
         let chain = build.run().ok()?.chain;
         let writer = |difference: &Difference| match &difference.change {

@@ -23,7 +23,7 @@ pub const MAX_TREES: usize = 128;
 /// One tree of a chain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tree {
-    /// Its name in the store: a layer's digest or the key of the step that made it.
+    /// Its name in the store: a layer's digest, or one that no other result of a step has.
     pub id: Digest,
     /// It removes nothing from the trees below it.
     pub plain: bool,

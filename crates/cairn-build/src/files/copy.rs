@@ -16,14 +16,14 @@
 //!   permissions also to existing ones.
 //! - A file replaces a file or link; a directory never gives way to a file, nor
 //!   anything else to a directory.
-//! - Hard links within one source stay hard links.
+//! - Hard links within one source stay hard links, except in a checkout.
 
 pub mod archive;
 pub mod upper;
 
 use std::collections::HashMap;
 use std::io;
-use std::os::unix::fs::{FileTypeExt, MetadataExt};
+use std::os::unix::fs::FileTypeExt;
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 use cairn_core::containerfile::wildcard::{glob, has_wildcards, unescape};
@@ -301,14 +301,13 @@ impl Walk<'_, '_> {
         if let Some(kind) = device {
             return Ok(self.to.special(target, &kind, &attributes)?);
         }
-        if node.meta.nlink() > 1 {
+        if self.from.is_hard_linked(node) {
             if let Some(first) = self.first_names.get(&node.identity()) {
                 return Ok(self.to.hard_link(target, &first.clone())?);
             }
             self.first_names.insert(node.identity(), target.to_vec());
         }
-        let file = self.from.open(node)?;
-        Ok(self.to.file(target, &mut Content::File(&file), &attributes)?)
+        Ok(self.from.with_file(node, |file| self.to.file(target, &mut Content::File(file), &attributes))?)
     }
 }
 

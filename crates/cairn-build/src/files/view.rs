@@ -25,11 +25,11 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
-use cairn_core::containerfile::ignore::Patterns;
 use cairn_core::tar::{self, Kind};
-use cairn_core::tree::BESIDE;
+use cairn_core::tree::FileKind;
 use rustix::fs::{Mode, OFlags, ResolveFlags};
 
+use super::checkout::Checkout;
 use crate::owner::{self, LinkOwners, Owner, Ownership};
 
 /// How many links one path may go through, as in the kernel.
@@ -55,12 +55,9 @@ pub struct Layer {
     marks: bool,
     /// A person's own directory: everything counts as root's.
     directory: bool,
-    /// It is a package's directory, and not an application's.
-    is_package: bool,
-    /// Of a file's permissions only counts whether it is executable, and its time does not.
-    plain: bool,
-    /// What is not seen at all (an ignore file).
-    hidden: Patterns,
+    /// What is seen of it. Of a file's permissions then only counts whether it is executable. Its time and its hard
+    /// links do not count, since no definition has them.
+    checkout: Option<Checkout>,
     handle: OnceLock<OwnedFd>,
 }
 
@@ -80,16 +77,12 @@ impl Layer {
     /// A tree of the store, with the owners of its links. `marks`: it may remove
     /// something from the trees below it.
     pub fn tree(root: PathBuf, links: LinkOwners, marks: bool) -> Self {
-        let (hidden, handle) = Default::default();
-        Self { root, links, marks, directory: false, is_package: false, plain: false, hidden, handle }
+        Self { root, links, marks, directory: false, checkout: None, handle: OnceLock::new() }
     }
 
-    /// A person's own directory, without what `hidden` fits: everything in it counts as
-    /// root's. Unless `exact`, its times count as the epoch, and of the permissions
-    /// only whether a file is executable: the rest depends on the checkout.
-    pub fn directory(root: PathBuf, hidden: Patterns, exact: bool, is_package: bool) -> Self {
-        let (links, handle) = Default::default();
-        Self { root, links, marks: false, directory: true, is_package, plain: !exact, hidden, handle }
+    /// A person's own directory: everything in it counts as root's. Without a `checkout`, it is seen as it is.
+    pub fn directory(root: PathBuf, checkout: Option<Checkout>) -> Self {
+        Self { directory: true, checkout, ..Self::tree(root, LinkOwners::new(), false) }
     }
 
     fn disk(&self, path: &[u8]) -> PathBuf {
@@ -106,13 +99,16 @@ impl Layer {
     }
 
     fn lstat(&self, path: &[u8]) -> io::Result<Option<Metadata>> {
-        match fs::symlink_metadata(self.disk(path)) {
-            Ok(meta) => Ok(Some(meta)),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(error) if error.kind() == io::ErrorKind::NotADirectory => Ok(None),
+        use io::ErrorKind::{InvalidFilename, NotADirectory, NotFound};
+        let found = match fs::symlink_metadata(self.disk(path)) {
+            Ok(meta) => Some(meta),
             // What cannot have a name does not exist.
-            Err(error) if error.kind() == io::ErrorKind::InvalidFilename => Ok(None),
-            Err(error) => Err(at(&self.disk(path), error)),
+            Err(error) if matches!(error.kind(), NotFound | NotADirectory | InvalidFilename) => None,
+            Err(error) => return Err(at(&self.disk(path), error)),
+        };
+        match &self.checkout {
+            Some(checkout) => checkout.admit(path, found),
+            None => Ok(found),
         }
     }
 
@@ -122,32 +118,6 @@ impl Layer {
 
     fn is_whiteout(&self, meta: &Metadata) -> bool {
         self.marks && owner::is_whiteout(meta)
-    }
-
-    /// Whether the ignore file hides `path`. A directory that fits is still seen if
-    /// a `!` line brings something in it back.
-    fn is_hidden(&self, path: &[u8], meta: &Metadata) -> io::Result<bool> {
-        // What is beside a definition and no part of it.
-        if self.is_package && BESIDE.iter().any(|name| name.as_bytes() == path) {
-            return Ok(true);
-        }
-        if self.directory && !self.is_package && !(meta.is_file() || meta.is_dir() || meta.is_symlink()) {
-            return Ok(true);
-        }
-        if self.hidden.is_empty() || path.is_empty() || !self.hidden.fit(&String::from_utf8_lossy(path)) {
-            return Ok(false);
-        }
-        if !meta.is_dir() || !self.hidden.has_negation() {
-            return Ok(true);
-        }
-        for entry in fs::read_dir(self.disk(path))? {
-            let entry = entry?;
-            let inner = join(path, entry.file_name().as_bytes());
-            if !self.is_hidden(&inner, &entry.metadata()?)? {
-                return Ok(false);
-            }
-        }
-        Ok(true)
     }
 }
 
@@ -197,6 +167,12 @@ impl View {
     pub fn children(&self, dir: &Node) -> io::Result<Vec<Node>> {
         let mut names: BTreeMap<Vec<u8>, Joining> = BTreeMap::new();
         for &index in &dir.parts {
+            if let Some(checkout) = &self.layers[index].checkout {
+                return checkout
+                    .names(&dir.path)
+                    .filter_map(|name| self.child(dir, name).transpose())
+                    .collect();
+            }
             let disk = self.layers[index].disk(&dir.path);
             for entry in fs::read_dir(&disk).map_err(|e| at(&disk, e))? {
                 let entry = entry.map_err(|e| at(&disk, e))?;
@@ -281,6 +257,9 @@ impl View {
 
     /// The target of a symbolic link, as it is written.
     pub fn read_link(&self, node: &Node) -> io::Result<Vec<u8>> {
+        if let Some(FileKind::Link { target }) = self.listed(node) {
+            return Ok(target.clone().into_bytes());
+        }
         let disk = self.disk(node);
         let target = fs::read_link(&disk).map_err(|e| at(&disk, e))?;
         Ok(target.into_os_string().into_vec())
@@ -311,6 +290,34 @@ impl View {
         Ok(File::from(file))
     }
 
+    /// Lets `read` use a regular file. For a file of a checkout, fails if that was not what the definition lists.
+    pub fn with_file<T, E: From<io::Error>>(
+        &self,
+        node: &Node,
+        read: impl FnOnce(&mut File) -> Result<T, E>,
+    ) -> Result<T, E> {
+        let mut file = self.open(node)?;
+        let Some(checkout) = self.checkout(node) else { return read(&mut file) };
+        let opened = file.metadata()?;
+        let result = read(&mut file);
+        checkout.confirm(&node.path, &file, &opened)?;
+        result
+    }
+
+    /// What the definition says of a file of a checkout.
+    pub fn listed(&self, node: &Node) -> Option<&FileKind> {
+        self.checkout(node)?.kind(&node.path)
+    }
+
+    fn checkout(&self, node: &Node) -> Option<&Checkout> {
+        self.layers[node.layer].checkout.as_ref()
+    }
+
+    /// Whether it has other names that a copy must keep as hard links.
+    pub fn is_hard_linked(&self, node: &Node) -> bool {
+        node.meta.nlink() > 1 && self.checkout(node).is_none()
+    }
+
     /// Reads a whole regular file of at most `limit` bytes.
     pub fn read(&self, node: &Node, limit: u64) -> io::Result<Vec<u8>> {
         use io::Read;
@@ -324,6 +331,9 @@ impl View {
 
     /// Which device it is, if it is one.
     pub fn device(&self, node: &Node) -> io::Result<Option<Kind>> {
+        if self.checkout(node).is_some() {
+            return Ok(None);
+        }
         let disk = self.disk(node);
         match tar::read_device(&disk, &node.meta) {
             // Reading an attribute needs permission to read the file.
@@ -348,7 +358,7 @@ impl View {
 
     /// Permissions with set-id and sticky bits.
     pub fn mode(&self, node: &Node) -> u32 {
-        if !self.layers[node.layer].plain {
+        if self.checkout(node).is_none() {
             return node.meta.mode() & 0o7777;
         }
         let plain = node.meta.is_file() && node.meta.mode() & 0o100 == 0;
@@ -358,8 +368,8 @@ impl View {
     /// When it was last changed, as seconds and nanoseconds.
     pub fn mtime(&self, node: &Node) -> (i64, i64) {
         let time = (node.meta.mtime(), node.meta.mtime_nsec());
-        match self.layers[node.layer].plain {
-            true if time.0 >= 0 => (0, 0),
+        match self.checkout(node) {
+            Some(_) if time.0 >= 0 => (0, 0),
             _ => time,
         }
     }
@@ -389,9 +399,6 @@ impl Joining {
             return Ok(());
         }
         let layer = &view.layers[index];
-        if layer.is_hidden(path, &meta)? {
-            return Ok(());
-        }
         if meta.is_dir() {
             self.closed = layer.opaque(path, &meta)?;
             self.parts.push(index);

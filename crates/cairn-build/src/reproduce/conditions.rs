@@ -1,5 +1,6 @@
 //! In what the second build differs from the first, inside a RUN.
 
+use cairn_core::failure::{Failure, Result};
 use cairn_sandbox::Conditions;
 
 use crate::diff::Known;
@@ -54,6 +55,17 @@ pub fn other(ours: &Circumstances, same: &[Same]) -> Circumstances {
         theirs.cpus = if ours.cpus == 1 { 3 } else { 1 };
     }
     theirs
+}
+
+/// Fails if this machine cannot vary a condition that is not among `same`. The sandbox does so for the clock.
+pub fn require_variable(same: &[Same]) -> Result<()> {
+    let setting = std::fs::read_to_string("/proc/sys/kernel/randomize_va_space").unwrap_or_default();
+    if setting.trim() == "0" && !same.contains(&Same::Addresses) {
+        return Err(Failure::failed("the addresses of programs cannot be varied")
+            .cause("kernel.randomize_va_space is 0")
+            .hint("to compare without other addresses, add --same addresses"));
+    }
+    Ok(())
 }
 
 /// What a comparison may know of two circumstances.

@@ -4,10 +4,11 @@
 
 use super::Same;
 use crate::Engine;
+use crate::files::checkout::changed;
 use cairn_core::digests::{Digests, Entry};
-use cairn_core::failure::{Result, doing};
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::remove_all;
-use cairn_core::tree::{Name, Package};
+use cairn_core::tree::{Name, Package, StatCache, Tree};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, DirBuilder, File};
 use std::io;
@@ -62,6 +63,7 @@ impl SecondSite {
             let above = to.ancestors().skip(1).take_while(|directory| **directory != root);
             above.into_iter().try_for_each(|directory| set_mode(directory, 0o755)).map_err(failed())?;
         }
+        site.confirm_copies(engine, names)?;
         site.record_cross_inputs(engine, names)?;
         if user.is_some() {
             let tool = std::env::current_exe().map_err(doing("find this program"))?;
@@ -69,6 +71,26 @@ impl SecondSite {
             set_mode(&site.root.join("cairn"), 0o755).map_err(failed())?;
         }
         Ok(site)
+    }
+
+    /// A package that was edited since the command began would count as not reproducible, and stay so.
+    fn confirm_copies(&self, engine: &Engine, names: &[Name]) -> Result<()> {
+        let originals = names.iter().map(|name| &engine.tree.packages[name]);
+        let originals: Vec<_> = originals.filter(|package| package.application.is_none()).collect();
+        let Some(first) = originals.first() else { return Ok(()) };
+        let copies =
+            Tree::load_with(&self.tree().join("packages"), (*first.args).clone(), &StatCache::none())
+                .map_err(doing("read the copied packages"))?;
+        for Package { name, files, recipe, .. } in originals {
+            if copies
+                .packages
+                .get(name)
+                .is_none_or(|copy| copy.files != *files || copy.recipe.text != recipe.text)
+            {
+                return Err(Failure::failed(changed(name.as_str().as_bytes()).to_string()));
+            }
+        }
+        Ok(())
     }
 
     /// Copies the context. The Dockerfile goes beside it with an empty ignore file, since nothing is left to hide.
@@ -122,21 +144,39 @@ impl SecondSite {
         }
     }
 
-    /// Leave everything for a person to look at: no later run sweeps it away.
-    pub fn keep(&mut self) {
+    /// The directory that it was made in.
+    pub fn place(&self) -> &Path {
+        self.root.ancestors().nth(2).unwrap_or(&self.root)
+    }
+
+    /// Leaves the logs for a person to look at: no later run sweeps them away.
+    pub fn keep_logs(&mut self) {
         self.kept = true;
+        let list = |dir: &Path| fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
+        for part in list(&self.root) {
+            let unwanted = if part.join("logs").is_dir() { list(&part).collect() } else { vec![part] };
+            for path in unwanted.iter().filter(|path| !path.ends_with("logs")) {
+                let _ = remove_all(path);
+            }
+        }
         let _ = fs::remove_file(self.root.with_file_name(IN_USE));
     }
 }
 
 impl Drop for SecondSite {
     fn drop(&mut self) {
-        if self.kept {
-            return;
+        if !self.kept {
+            // What remains is swept away by the next command.
+            let _ = remove_all(self.root.parent().unwrap_or(&self.root));
         }
-        let whole = self.root.parent().unwrap_or(&self.root);
-        // What remains is swept away by the next run.
-        let _ = remove_all(whole);
+    }
+}
+
+/// Removes the second builds of killed processes from the usual places for `store`.
+pub fn sweep_usual(store: &Path) {
+    sweep(&place(store, false));
+    if rustix::process::geteuid().is_root() {
+        sweep(&place(store, true));
     }
 }
 

@@ -1,12 +1,14 @@
 /* The only program in the images of these tests: it needs no shell, no library and
    nothing of the host.  tool VERB ARGUMENT... [, VERB ARGUMENT...]...  stops at the
    first verb that fails, with status 1 and a line that names it. */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/sysmacros.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -53,6 +55,24 @@ static int holds(const char *path, const char *text) {
     return -1;
 }
 
+static int same(const char *first, const char *second) {
+    char text[4096] = "";
+    int file = open(first, O_RDONLY);
+    if (file < 0 || read(file, text, sizeof text - 1) < 0) return -1;
+    return holds(second, text);
+}
+
+/* Whether stat says that NAME is this character device, and its directory does not deny it. */
+static int device(const char *dir, const char *name, int high, int low) {
+    struct stat st;
+    struct dirent *entry;
+    DIR *all = opendir(dir);
+    while (all && (entry = readdir(all)))
+        if (!strcmp(entry->d_name, name) && entry->d_type != DT_REG && !fstatat(dirfd(all), name, &st, 0))
+            return S_ISCHR(st.st_mode) && st.st_rdev == makedev(high, low) ? 0 : -1;
+    return -1;
+}
+
 static int print_time(const char *path) {
     char text[64];
     struct timespec now;
@@ -73,6 +93,8 @@ static int verb(const char *name, char **a, int count) {
     if (!strcmp(name, "fill") && count == 2) return fill(a[0], number(a[1]));
     if (!strcmp(name, "copy") && count == 2) return copy(a[0], a[1]);
     if (!strcmp(name, "holds") && count == 2) return holds(a[0], a[1]);
+    if (!strcmp(name, "same") && count == 2) return same(a[0], a[1]);
+    if (!strcmp(name, "device") && count == 4) return device(a[0], a[1], number(a[2]), number(a[3]));
     if (!strcmp(name, "time") && count == 1) return print_time(a[0]);
     if (!strcmp(name, "date") && count == 2) return date(a[0], number(a[1]));
     if (!strcmp(name, "link") && count == 2) return link(a[0], a[1]);

@@ -4,7 +4,6 @@ use std::fs::{self, File};
 use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicU64, Ordering};
 
 use crate::digest::{self, Digest};
 
@@ -88,16 +87,6 @@ impl Store {
         let (got, size) = digest::copy(file, out).map_err(at("copy", &path))?;
         if got == *digest { Ok(size) } else { Err(Error::Damaged { path, got }) }
     }
-
-    /// A path under `tmp/` that no other process uses.
-    pub(super) fn temporary(&self) -> PathBuf {
-        self.home.join("tmp").join(self.unique_name())
-    }
-
-    pub(super) fn unique_name(&self) -> String {
-        static COUNT: AtomicU64 = AtomicU64::new(0);
-        format!("{}-{}", self.dirty.nonce(), COUNT.fetch_add(1, Ordering::Relaxed))
-    }
 }
 
 /// A file that is not yet known by its hash.
@@ -115,7 +104,7 @@ pub struct BlobWriter<'a> {
 
 impl<'a> BlobWriter<'a> {
     fn new(store: &'a Store, dir: &'static str) -> Result<BlobWriter<'a>> {
-        let path = store.temporary();
+        let path = store.temporary()?;
         let mut options = File::options();
         let file = options.write(true).create_new(true).mode(0o644).open(&path);
         let file = HashingWriter::new(file.map_err(at("write", &path))?);
@@ -151,7 +140,7 @@ impl Write for BlobWriter<'_> {
 impl Drop for BlobWriter<'_> {
     fn drop(&mut self) {
         if !self.committed {
-            // Nothing can be done about a failure; `gc` clears `tmp/` anyway.
+            // After a failure, the next command removes it.
             let _ = fs::remove_file(&self.path);
         }
     }

@@ -2,7 +2,8 @@
 //!
 //! ```text
 //! locks/claims         shared while a claim grows, exclusive during a removal
-//! locks/claim-NAME     one digest a line; locked for as long as its owner lives
+//! claims/NAME          one digest a line; locked for as long as its owner lives
+//! claims/begun-HEX     the same for the steps of an unfinished package; it outlives its owner
 //! ```
 //!
 //! A build claims a tree before it asks whether the tree is there. So either a removal sees the claim, or the build
@@ -11,7 +12,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::Write;
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
@@ -19,7 +20,7 @@ use super::{Guard, Lock, Result, Store, TempDir, at, lock};
 use crate::digest::Digest;
 
 const GATE: &str = "claims";
-const PREFIX: &str = "claim-";
+const BEGUN: &str = "begun-";
 
 /// Digests that no [`Removal`] touches while this lives.
 #[derive(Debug)]
@@ -53,34 +54,58 @@ impl Store {
         Claim { store: self, file: Mutex::new(None) }
     }
 
+    /// Claims `tree` for the work `attempt` until [`Store::end_begun`], even if this process is killed.
+    pub fn keep_begun(&self, attempt: &Digest, tree: &Digest) -> Result<()> {
+        let path = self.begun(attempt);
+        append(&mut open(&path)?, tree).map_err(at("write", &path))
+    }
+
+    /// Gives up those claims.
+    pub fn end_begun(&self, attempt: &Digest) {
+        // Otherwise the trees stay until `gc`.
+        let _ = fs::remove_file(self.begun(attempt));
+    }
+
+    fn begun(&self, attempt: &Digest) -> PathBuf {
+        self.home.join("claims").join(format!("{BEGUN}{}", attempt.hex()))
+    }
+
     /// Begins a removal, and forgets the claims of processes that were killed.
     pub fn removal(&self) -> Result<Removal<'_>> {
         let (bin, _gate) = (self.tmp_dir()?, self.lock(GATE, Lock::Exclusive)?);
-        let mut claimed = BTreeSet::new();
-        for (_, path) in self.locks_named(PREFIX)? {
-            if !lock::is_held(&path) {
+        let (dir, mut claimed) = (self.home.join("claims"), BTreeSet::new());
+        for entry in
+            fs::create_dir_all(&dir).and_then(|()| fs::read_dir(&dir)).map_err(at("list", &dir))?.flatten()
+        {
+            let path = entry.path();
+            if entry.file_name().to_string_lossy().starts_with(BEGUN) || lock::is_held(&path) {
+                claimed.extend(read(&path)?);
+            } else {
                 // Its owner may have removed it just now.
                 let _ = fs::remove_file(&path);
-                continue;
-            }
-            match fs::read_to_string(&path) {
-                Ok(text) => claimed.extend(text.lines().filter_map(|line| Digest::from_hex(line).ok())),
-                Err(error) if error.kind() == std::io::ErrorKind::NotFound => {}
-                Err(error) => return Err(at("read", &path)(error)),
             }
         }
         Ok(Removal { store: self, claimed, _gate, bin })
     }
+}
 
-    /// The lock files whose names begin with `prefix`, each with the rest of its name.
-    fn locks_named(&self, prefix: &str) -> Result<Vec<(String, PathBuf)>> {
-        let locks = self.home.join("locks");
-        let entries: Vec<_> = fs::read_dir(&locks).and_then(Iterator::collect).map_err(at("list", &locks))?;
-        let named = |entry: &fs::DirEntry| {
-            Some((entry.file_name().to_str()?.strip_prefix(prefix)?.to_owned(), entry.path()))
-        };
-        Ok(entries.iter().filter_map(named).collect())
+/// The digests in a file of claims.
+pub(super) fn read(path: &Path) -> Result<Vec<Digest>> {
+    match fs::read(path) {
+        Ok(text) => Ok(String::from_utf8_lossy(&text).lines().flat_map(Digest::from_hex).collect()),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
+        Err(error) => Err(at("read", path)(error)),
     }
+}
+
+fn open(path: &Path) -> Result<File> {
+    let dir = fs::create_dir_all(path.parent().unwrap_or(path));
+    dir.and_then(|()| File::options().create(true).append(true).open(path)).map_err(at("write", path))
+}
+
+/// The line end comes first, in case a full disk cut the line before short.
+fn append(file: &mut File, id: &Digest) -> io::Result<()> {
+    file.write_all(format!("\n{}", id.hex()).as_bytes())
 }
 
 impl Claim<'_> {
@@ -95,8 +120,7 @@ impl Claim<'_> {
             Some(file) => file,
             none => none.insert(ClaimFile::create(self.store)?),
         };
-        // The line end comes first, in case a full disk cut the line before short.
-        file.lines.write_all(format!("\n{}", id.hex()).as_bytes()).map_err(at("write", &file.path))?;
+        append(&mut file.lines, id).map_err(at("write", &file.path))?;
         file.ids.insert(*id);
         Ok(())
     }
@@ -104,8 +128,8 @@ impl Claim<'_> {
 
 impl ClaimFile {
     fn create(store: &Store) -> Result<ClaimFile> {
-        let path = store.home.join("locks").join(format!("{PREFIX}{}", store.unique_name()));
-        let lines = File::create(&path).map_err(at("write", &path))?;
+        let path = store.home.join("claims").join(store.scratch.unique_name());
+        let lines = open(&path)?;
         let _alive = lock::acquire(&path, Lock::Exclusive)?;
         Ok(ClaimFile { path, lines, ids: BTreeSet::new(), _alive })
     }
@@ -119,14 +143,6 @@ impl Drop for ClaimFile {
 }
 
 impl Removal<'_> {
-    /// Whether somebody holds a lock `{prefix}HEX` without having claimed `HEX`.
-    pub fn has_unclaimed_lock(&self, prefix: &str) -> Result<bool> {
-        let is_unclaimed = |hex: &str, path: &Path| {
-            Digest::from_hex(hex).is_ok_and(|id| !self.claimed.contains(&id)) && lock::is_held(path)
-        };
-        Ok(self.store.locks_named(prefix)?.iter().any(|(hex, path)| is_unclaimed(hex, path)))
-    }
-
     /// Removes the tree `id`, if there is one. Returns false if it is claimed.
     pub fn remove(&self, id: &Digest) -> Result<bool> {
         if self.claimed.contains(id) {
@@ -175,10 +191,20 @@ mod tests {
     }
 
     #[test]
+    fn the_steps_of_an_unfinished_package_stay_until_it_is_finished() {
+        let ((store, id), attempt) = (store_with_tree("begun"), Digest::of(b"attempt"));
+        Store::open(store.home()).and_then(|other| other.keep_begun(&attempt, &id)).expect("writable");
+        assert!(!remove(&store, &id));
+        store.end_begun(&attempt);
+        assert!(remove(&store, &id));
+        super::super::remove_all(store.home()).expect("it is ours");
+    }
+
+    #[test]
     fn a_killed_build_keeps_nothing_for_ever() {
         let (store, id) = store_with_tree("killed");
-        let left = store.home().join("locks/claim-killed");
-        fs::write(&left, id.hex()).expect("writable");
+        let left = store.home().join("claims/killed");
+        append(&mut open(&left).expect("writable"), &id).expect("writable");
         assert!(remove(&store, &id) && !left.exists());
         super::super::remove_all(store.home()).expect("it is ours");
     }

@@ -18,19 +18,21 @@ use super::references::{MAX_REFERRER, mentioned, named_by, read_short};
 use crate::digest::Digest;
 use crate::report::Report;
 
-use super::{Result, Store, at, step, tree};
+use super::{Result, Store, at, claims, step, tree};
 
 /// A log longer than this is cut down to its last [`LOG_TAIL`] bytes.
 const MAX_LOG: u64 = 8 << 20;
 const LOG_TAIL: u64 = 1 << 20;
 
 /// What a garbage collection removed.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Freed {
     /// Blobs, trees, records, sources, logs and temporary files.
     pub items: u64,
     /// Bytes of the files among them.
     pub bytes: u64,
+    /// The blobs among them.
+    pub blobs: BTreeSet<Digest>,
 }
 
 /// What a garbage collection keeps.
@@ -55,12 +57,7 @@ impl Store {
     /// other process uses the store. What those still made is in no root that was found
     /// before: [`Store::exclude`] first, then look for the roots.
     pub fn gc(self, roots: &[Digest]) -> Result<Freed> {
-        self.collect(&GcRoots { roots: roots.to_vec(), ..GcRoots::default() }, false)
-    }
-
-    /// As [`Store::gc`]; if this is only a `rehearsal`, nothing is removed.
-    pub fn collect(self, kept: &GcRoots, rehearsal: bool) -> Result<Freed> {
-        self.collect_reporting(kept, rehearsal, &|_: &str| {})
+        self.collect(&GcRoots { roots: roots.to_vec(), ..GcRoots::default() }, false, &|_: &str| {})
     }
 
     /// The key and value of every step record. Listing them does not count as using them.
@@ -76,8 +73,8 @@ impl Store {
         Ok(used_since(&steps, UNIX_EPOCH)?.into_iter().filter_map(read).collect())
     }
 
-    /// As [`Store::collect`], with progress.
-    pub fn collect_reporting(self, kept: &GcRoots, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
+    /// As [`Store::gc`]; if this is only a `rehearsal`, nothing is removed.
+    pub fn collect(self, kept: &GcRoots, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
         self.exclude(|| {})?;
         let mut roots = kept.roots.clone();
         if let Some(since) = kept.since {
@@ -102,7 +99,7 @@ impl Store {
         }
         sweep.since = None;
         sweep.dir(&self.home.join("tmp"), |_| false)?;
-        let freed = sweep.freed;
+        let freed = sweep.freed.clone();
         sweep.report = &|_: &str| {};
         // What is kept beside those, and locks, which nobody holds now, are not worth being counted.
         for dir in ["sums", "unchecked/blobs", "unchecked/trees"].map(|dir| self.home.join(dir)) {
@@ -110,6 +107,13 @@ impl Store {
             if dir.exists() && !rehearsal {
                 sweep.dir(&dir, |name| self.home.join(things).join(name).exists())?;
             }
+        }
+        let claims = self.home.join("claims");
+        let is_left = |tree: &Digest| self.tree_path(tree).exists();
+        if claims.exists() {
+            sweep.dir(&claims, |name| {
+                claims::read(&claims.join(name)).is_ok_and(|all| all.iter().any(is_left))
+            })?;
         }
         sweep.dir(&self.home.join("locks"), |name| name == "store")?;
         Ok(freed)
@@ -149,7 +153,7 @@ fn reachable(home: &Path, roots: &[Digest]) -> BTreeSet<Digest> {
         if let Some(document) = read_short(&home.join("blobs/sha256").join(&hex))
             && document.starts_with(b"{")
         {
-            mentioned(&document, &mut open);
+            open.extend(mentioned(&document));
         }
     }
     found
@@ -176,6 +180,9 @@ impl Sweep<'_> {
             if !self.rehearsal && done % (total / 10).max(20) == 0 {
                 self.report.note(&format!("Removing from {}: {} of {total}", dir.display(), done + 1));
             }
+            if dir.ends_with("blobs/sha256") {
+                self.freed.blobs.extend(Digest::from_hex(&entry.file_name().to_string_lossy()));
+            }
             self.freed.items += 1;
             self.freed.bytes += size(&path);
             if !self.rehearsal {
@@ -189,6 +196,10 @@ impl Sweep<'_> {
     fn shorten_logs(&mut self, dir: &Path) -> Result<()> {
         for log in fs::read_dir(dir).into_iter().flatten().flatten() {
             let (path, length) = (log.path(), log.metadata().map_or(0, |meta| meta.len()));
+            if log.file_type().is_ok_and(|kind| kind.is_dir()) {
+                self.shorten_logs(&path)?;
+                continue;
+            }
             if length <= MAX_LOG {
                 continue;
             }

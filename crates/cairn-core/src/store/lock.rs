@@ -42,7 +42,7 @@ impl Drop for Guard {
 }
 
 /// Whether somebody may be holding the file `path` exclusively.
-pub(super) fn is_held(path: &Path) -> bool {
+pub fn is_held(path: &Path) -> bool {
     match File::open(path) {
         Ok(file) => flock(&Guard { file }.file, FlockOperation::NonBlockingLockShared).is_err(),
         Err(error) => error.kind() != ErrorKind::NotFound,
@@ -56,7 +56,7 @@ pub(super) fn alone(path: &Path) -> Result<Option<Guard>> {
 }
 
 /// Waits for the lock that is the file `path`.
-pub(super) fn acquire(path: &Path, lock: Lock) -> Result<Guard> {
+pub fn acquire(path: &Path, lock: Lock) -> Result<Guard> {
     let file = open(path)?;
     let operation = match lock {
         Lock::Shared => FlockOperation::LockShared,

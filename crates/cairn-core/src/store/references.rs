@@ -11,10 +11,7 @@ pub(super) const MAX_REFERRER: u64 = 4 * 1024 * 1024;
 
 /// The digests that the step record at `path` names.
 pub(super) fn named_by(path: &Path) -> Vec<Digest> {
-    let mut found = Vec::new();
-    let record = read_short(path).unwrap_or_default();
-    mentioned(step::unseal(&record).unwrap_or_default(), &mut found);
-    found
+    mentioned(step::unseal(&read_short(path).unwrap_or_default()).unwrap_or_default())
 }
 
 pub(super) fn read_short(path: &Path) -> Option<Vec<u8>> {
@@ -22,12 +19,9 @@ pub(super) fn read_short(path: &Path) -> Option<Vec<u8>> {
     if short { fs::read(path).ok() } else { None }
 }
 
-/// Appends every digest that stands in `text`.
-pub(super) fn mentioned(text: &[u8], out: &mut Vec<Digest>) {
+/// Every digest that stands in `text`.
+pub fn mentioned(text: &[u8]) -> Vec<Digest> {
     const LENGTH: usize = "sha256:".len() + 64;
-    for window in text.windows(LENGTH).filter(|window| window.starts_with(b"sha256:")) {
-        if let Some(digest) = std::str::from_utf8(window).ok().and_then(|text| text.parse().ok()) {
-            out.push(digest);
-        }
-    }
+    let candidates = text.windows(LENGTH).filter(|window| window.starts_with(b"sha256:"));
+    candidates.filter_map(|window| std::str::from_utf8(window).ok()?.parse().ok()).collect()
 }

@@ -7,7 +7,7 @@ use std::time::{Duration, SystemTime};
 
 use crate::digest::Digest;
 
-use super::{Error, Result, Store, at};
+use super::{Error, Result, Store};
 
 /// What every record begins with; a change of the format changes it.
 const HEAD: &str = "cairn-step-1 ";
@@ -30,10 +30,7 @@ impl Store {
     pub fn put_step(&self, key: &Digest, value: &[u8]) -> Result<()> {
         self.dirty.set()?;
         let sealed = [HEAD, &Digest::of(value).hex(), "\n"].concat().into_bytes();
-        let temporary = self.temporary();
-        fs::write(&temporary, [sealed.as_slice(), value].concat()).map_err(at("write", &temporary))?;
-        let path = self.home.join("steps").join(key.hex());
-        fs::rename(&temporary, &path).map_err(at("write", &path))
+        self.write_whole(&self.home.join("steps").join(key.hex()), &[sealed.as_slice(), value].concat())
     }
 }
 

@@ -11,7 +11,7 @@ use crate::digest::Digest;
 use crate::tar::{self, Owners, WalkError};
 
 use super::hashing::HashingWriter;
-use super::{Error, Result, Store, at};
+use super::{Error, Result, Store};
 
 /// Where the sum of the tree `id` is.
 pub(super) fn path(home: &Path, id: &Digest) -> PathBuf {
@@ -43,9 +43,6 @@ impl Store {
     }
 
     pub(super) fn put_sum(&self, id: &Digest, sum: &Digest) -> Result<()> {
-        let temporary = self.temporary();
-        fs::write(&temporary, format!("{sum}\n")).map_err(at("write", &temporary))?;
-        let path = path(&self.home, id);
-        fs::rename(&temporary, &path).map_err(at("write", &path))
+        self.write_whole(&path(&self.home, id), format!("{sum}\n").as_bytes())
     }
 }

@@ -255,6 +255,16 @@ fn gc_waits_for_whoever_uses_the_store() {
 }
 
 #[test]
+fn only_the_scratch_space_of_a_dead_process_is_removed() {
+    let home = Home::new("scratch");
+    let store = home.open();
+    let (living, dead) = (store.tmp_dir().expect("writable"), home.0.join("tmp/killed.0"));
+    fs::create_dir_all(dead.join("objects")).expect("writable");
+    drop(home.open());
+    assert!(living.path().exists() && !dead.exists());
+}
+
+#[test]
 fn a_lock_is_held_by_one() {
     let home = Home::new("lock");
     let store = home.open();
@@ -331,6 +341,7 @@ fn a_killed_writer_leaves_a_store_that_verifies() {
         child.wait().expect("it was killed");
         let store = home.open();
         assert_eq!(store.verify().expect("readable"), []);
+        assert_eq!(count("tmp"), 0, "what it had not finished takes no disk");
         for entry in fs::read_dir(home.0.join("trees")).expect("it is there") {
             let path = entry.expect("readable").path();
             let text = fs::read(path.join("file")).expect("a tree is whole");

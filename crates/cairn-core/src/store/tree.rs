@@ -30,13 +30,6 @@ impl Store {
         self.is_sound(Kind::Tree, id) && self.tree_path(id).is_dir()
     }
 
-    /// A new directory on the same file system as the trees.
-    pub fn tmp_dir(&self) -> Result<TempDir> {
-        let path = self.temporary();
-        fs::create_dir(&path).map_err(at("make", &path))?;
-        Ok(TempDir { path })
-    }
-
     /// Makes the directory `tree` the tree `id`. If there is one already, that one
     /// stays and `tree` is removed: both were made from the same inputs.
     pub fn commit_tree(&self, tree: &Path, id: &Digest, owners: &Owners) -> Result<PathBuf> {
@@ -95,10 +88,7 @@ impl Store {
         if let Owners::Logical { others, .. } = owners
             && !others.is_empty()
         {
-            let temporary = self.temporary();
-            fs::write(&temporary, print_owners(others)).map_err(at("write", &temporary))?;
-            let sidecar = self.sidecar(id);
-            fs::rename(&temporary, &sidecar).map_err(at("write", &sidecar))?;
+            self.write_whole(&self.sidecar(id), &print_owners(others))?;
         } else if !place.exists() {
             // A removal that was killed can have left the owners of an earlier tree of this name.
             let _ = fs::remove_file(self.sidecar(id));
@@ -116,9 +106,9 @@ impl Store {
 
     /// Removes `path`. It loses its name first, so that a kill leaves no part of a tree for a build to find.
     pub(super) fn remove_whole(&self, path: &Path) -> Result<()> {
-        let aside = self.temporary();
         // A full disk can refuse the new name, and that is when people clean up.
-        remove(if fs::rename(path, &aside).is_ok() { &aside } else { path })
+        let aside = self.temporary().ok().filter(|aside| fs::rename(path, aside).is_ok());
+        remove(aside.as_deref().unwrap_or(path))
     }
 
     /// Removes the tree `id` and what is kept beside it.
@@ -176,25 +166,6 @@ fn parse_owners(bytes: &[u8]) -> Option<Others> {
         others.insert(line[space + 1..].to_vec(), (uid.parse().ok()?, gid.parse().ok()?));
     }
     Some(others)
-}
-
-/// A directory that is removed when it is dropped, unless it was renamed away.
-#[derive(Debug)]
-pub struct TempDir {
-    path: PathBuf,
-}
-
-impl TempDir {
-    pub fn path(&self) -> &Path {
-        &self.path
-    }
-}
-
-impl Drop for TempDir {
-    fn drop(&mut self) {
-        // Nothing can be done about a failure; `gc` clears `tmp/` anyway.
-        let _ = remove(&self.path);
-    }
 }
 
 /// Removes a directory and all below it.

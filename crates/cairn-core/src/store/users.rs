@@ -1,4 +1,4 @@
-//! Who uses a store: the package trees, one file `users/HEX` each, which holds the path.
+//! Who uses a store: package trees, applications and Dockerfiles, one file `users/HEX` each, which holds the path.
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -27,19 +27,19 @@ pub(crate) fn register(home: &Path, root: &Path) -> io::Result<()> {
 }
 
 impl Store {
-    /// The package trees that have used this store, whether they still exist or not.
+    /// Those that have used this store, whether they still exist or not.
     pub fn users(&self) -> BTreeSet<PathBuf> {
         let files = fs::read_dir(self.home.join(USERS)).into_iter().flatten().flatten();
         let paths = files.filter_map(|file| fs::read(file.path()).ok());
         paths.filter(|path| !path.is_empty()).map(|path| OsString::from_vec(path).into()).collect()
     }
 
-    /// Notes that the application at `root` uses this store.
+    /// Notes that the application or Dockerfile at `root` uses this store.
     pub fn register(&self, root: &Path) -> io::Result<()> {
         register(&self.home, root)
     }
 
-    /// Forgets the package tree that was at `root`.
+    /// Forgets what was at `root`.
     pub fn unregister(&self, root: &Path) {
         // What stays is looked at again the next time.
         let _ = fs::remove_file(self.home.join(USERS).join(Digest::of(root.as_os_str().as_bytes()).hex()));

@@ -9,16 +9,14 @@ use cairn_build::progress::Silent;
 use cairn_core::containerfile::Kind;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::Value;
-use cairn_core::store::Store;
 use cairn_core::text;
 use cairn_core::tree::{Name, Package, Tree};
 use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
-use rustix::fs::{FlockOperation, flock};
-use rustix::io::Errno;
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, BufWriter, Write};
+use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -51,8 +49,9 @@ pub fn run(workspace: &Workspace, args: &Log, output: Output) -> Result<()> {
     let kept_as = workspace.application().map_or(workspace.platform().variant_of(&name), |chosen| {
         cairn_core::tree::application::log_name(&chosen.dir)
     });
-    let list = || logs::list(&store.logs(), &kept_as).map_err(doing(format!("list the logs of {name}")));
-    let mut entries = list()?;
+    let dir = tree.and_then(|tree| tree.packages.get(&name)).map(|package| package.dir.as_path());
+    let build = logs::last_build(store, &kept_as, dir).ok_or_else(|| none(&name, tree))?;
+    let mut entries = list(&build)?;
     if entries.is_empty() {
         return Err(none(&name, tree));
     }
@@ -60,17 +59,21 @@ pub fn run(workspace: &Workspace, args: &Log, output: Output) -> Result<()> {
         entries.drain(..entries.len() - 1);
     }
     if output.json {
-        entries.iter().for_each(|entry| show_json(entry, store));
+        entries.iter().for_each(show_json);
         return Ok(());
     }
-    for entry in &entries {
-        let mut log = open(entry, store)?;
+    for (place, entry) in entries.iter().enumerate() {
+        let mut log = open(entry)?;
         print(&mut log)?;
-        if args.follow {
-            follow(store, entry.clone(), log, list)?;
+        if args.follow && place + 1 == entries.len() {
+            follow(&build, entry.clone(), log)?;
         }
     }
     Ok(())
+}
+
+fn list(build: &Path) -> Result<Vec<Entry>> {
+    logs::list(build).map_err(doing(format!("list the logs in {}", build.display())))
 }
 
 /// Prints how long each step took when it ran.
@@ -119,8 +122,8 @@ fn none(name: &Name, tree: Option<&Tree>) -> Failure {
 }
 
 /// What a step printed so far, its heading printed.
-fn open(entry: &Entry, store: &Store) -> Result<File> {
-    println!("==> {} {} ({})", visible(&entry.place), visible(&entry.text), state(entry, store));
+fn open(entry: &Entry) -> Result<File> {
+    println!("==> {} {} ({})", visible(&entry.place), visible(&entry.text), entry.state);
     File::open(&entry.path).map_err(doing(format!("open {}", entry.path.display())))
 }
 
@@ -130,48 +133,28 @@ fn print(log: &mut File) -> Result<()> {
     text::print(log, &mut out).and_then(|()| out.flush()).map_err(printing)
 }
 
-/// Prints what the step prints, and the steps after it, until nobody builds any more.
-fn follow(
-    store: &Store,
-    mut entry: Entry,
-    mut log: File,
-    list: impl Fn() -> Result<Vec<Entry>>,
-) -> Result<()> {
-    while is_building(store) {
-        std::thread::sleep(PAUSE);
+/// Prints what the step prints, and the steps after it, until the build ends.
+fn follow(build: &Path, mut entry: Entry, mut log: File) -> Result<()> {
+    loop {
+        // Both are asked first, so that nothing printed just before the end is lost.
+        let is_running = logs::is_running(build);
+        let next = list(build)?.into_iter().skip_while(|known| known.path != entry.path).nth(1);
         print(&mut log)?;
-        let entries = list()?;
-        let next = entries.iter().skip_while(|known| known.path != entry.path).nth(1);
-        if let Some(next) = next {
-            log = open(next, store)?;
-            entry = next.clone();
+        match next {
+            Some(next) => (log, entry) = (open(&next)?, next),
+            None if is_running => std::thread::sleep(PAUSE),
+            None => return Ok(()),
         }
     }
-    print(&mut log)
-}
-
-/// `running` is what a step that was interrupted has written, too.
-fn state<'a>(entry: &'a Entry, store: &Store) -> &'a str {
-    if entry.state == "running" && !is_building(store) { "interrupted" } else { &entry.state }
-}
-
-/// Whether a process holds the lock of some package.
-fn is_building(store: &Store) -> bool {
-    let locks = fs::read_dir(store.home().join("locks")).into_iter().flatten().flatten();
-    let mut builds = locks.filter(|lock| lock.file_name().to_string_lossy().starts_with("build-"));
-    builds.any(|lock| {
-        let try_it = |file: File| flock(&file, FlockOperation::NonBlockingLockShared);
-        File::open(lock.path()).is_ok_and(|file| try_it(file) == Err(Errno::WOULDBLOCK))
-    })
 }
 
 /// The path instead of the bytes, which may be no text.
-fn show_json(entry: &Entry, store: &Store) {
+fn show_json(entry: &Entry) {
     print_json(&Value::object([
         ("event", Value::from("log")),
         ("place", entry.place.as_str().into()),
         ("text", entry.text.as_str().into()),
-        ("state", state(entry, store).into()),
+        ("state", entry.state.as_str().into()),
         ("path", entry.path.to_string_lossy().into_owned().into()),
     ]));
 }

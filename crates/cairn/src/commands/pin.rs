@@ -31,6 +31,7 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     if !args.check {
         let before = settings.publishers.clone();
         outcome.apply(&mut settings)?;
+        cairn_build::gc::pins::remember(workspace.store()?, &file)?;
         for (address, _) in before.iter().filter(|(address, root)| settings.publishers[*address] != **root) {
             output.note(&format!("{SETTINGS} now names the root in force at {address}; commit it"));
         }
@@ -92,6 +93,7 @@ pub fn compose(workspace: &Workspace, args: &Compose, output: Output) -> Result<
     let (text, used) = compose::containerfile(workspace, &from, &catalogue, &names, args.unvouched)?;
     used.iter().try_for_each(|name| catalogue.record(&mut settings, name))?;
     write_whole(&args.output, text.as_bytes())?;
+    cairn_build::gc::pins::remember(workspace.store()?, &args.output)?;
     output.note(&format!(
         "Wrote {}. Next, in its directory: cairn lint . && cairn build -o image.tar .",
         args.output.display()

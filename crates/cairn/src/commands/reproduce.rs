@@ -13,7 +13,7 @@ use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::advice::advice;
 use cairn_build::reproduce::second_site::SecondSite;
 use cairn_build::reproduce::witnesses::{Witnesses, ask, first, record, require_engines, require_support};
-use cairn_build::reproduce::{ReproduceError, Reproduced, ledger, recorded};
+use cairn_build::reproduce::{ReproduceError, Reproduced, Same, conditions, ledger, recorded};
 use cairn_build::{Built, Engine};
 use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::graph;
@@ -49,6 +49,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     }
     workspace.warn_of_untracked_files();
     require_engines(&witnesses)?;
+    conditions::require_variable(&witnesses.same)?;
     workspace.fetch(&engine, &targets, args.engine_args.offline)?;
     if args.once {
         let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same, record_in)?;
@@ -82,9 +83,14 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
         let mut site = SecondSite::new(&engine, args.place.as_deref(), &witnesses.same, &needed)?;
+        if site.user.is_none() && !witnesses.same.contains(&Same::User) && some[0] == targets[0] {
+            output.note(
+                "Not varied: the user who builds. That needs root and, with a network, /dev/net/tun for all",
+            );
+        }
         let results = ask(&engine, &witnesses, &output, some, &site);
         let results = results.map_err(|error| {
-            site.keep();
+            site.keep_logs();
             failed(&error, &site)
         })?;
         let different = results.iter().map(|(_, result)| result).filter(|result| !result.is_equal());
@@ -231,4 +237,5 @@ fn failed(error: &ReproduceError, site: &SecondSite) -> Failure {
     Failure::failed("the packages could not be built again")
         .because(error)
         .hint(format!("its logs are kept in {}", site.store(1).join("logs").display()))
+        .hint(format!("it builds in {}; if that disk is too small, add --place DIR", site.place().display()))
 }

@@ -161,7 +161,7 @@ impl State {
             }
             Event::PackageStarted { package } => self.doing(package, "starting".to_owned()),
             Event::Waiting { package } => {
-                self.doing(package, "waiting for another cairn process that is building it".to_owned());
+                self.doing(package, "waiting for another build that is doing the same".to_owned());
             }
             Event::Warning { package, text } => {
                 return vec![format!("{} {package}: {}", self.paint("33", "Warning:"), visible(text))];

@@ -64,7 +64,7 @@ fn line(event: &Event) -> Option<String> {
     Some(match event {
         Event::PackageStarted { package } => format!("{package}: building"),
         Event::Waiting { package } => {
-            format!("{package}: waiting for another cairn process that is building it")
+            format!("{package}: waiting for another build that is doing the same")
         }
         Event::Warning { package, text } => format!("Warning: {package}: {text}"),
         Event::StepStarted(step) => {

@@ -54,7 +54,8 @@ impl Build<'_> {
         let last =
             engine.store.get_step(&pointer)?.and_then(|text| String::from_utf8(text).ok()?.parse().ok());
         let is_whole = |step: &Digest| {
-            engine.trees.has(step) && kept(step).iter().all(|cache| engine.trees.has(&cache.tree))
+            matches!(self.known(step), Ok(Some(_)))
+                && kept(step).iter().all(|cache| engine.trees.has(&cache.tree))
         };
         let step = match last.filter(|step| engine.reuses(self.package.name) && is_whole(step)) {
             Some(step) => step,

@@ -1,7 +1,7 @@
-//! What files on disk leave unsaid in a store of an ordinary user: before a RUN, for the sandbox
-//! that answers for them; after it, for the tree that is made of what it left.
+//! What files on disk leave unsaid, which is devices and, in a store of an ordinary user, owners: before a RUN, for
+//! the sandbox that answers for them; after it, for the tree that is made of what it left.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, Metadata};
 use std::io;
 use std::os::unix::fs::MetadataExt;
@@ -9,13 +9,14 @@ use std::path::Path;
 
 use cairn_core::digest::Digest;
 use cairn_core::store::Store;
-use cairn_core::tar::Owners;
+use cairn_core::tar::{self, Owners};
 use cairn_sandbox::LowerMetadata;
 
 use crate::chain::Chain;
 use crate::error::Cause;
 use crate::layer;
 use crate::owner::{self, LinkOwners, Owner};
+use crate::request::{Mount, RunRequest};
 use crate::steps::Key;
 use crate::view::View;
 
@@ -35,7 +36,7 @@ pub fn below(store: &Store, chain: &Chain, view: &View, uid: u32) -> Result<Lowe
             }
         }
         let odd = odd_files(store, &tree.id)?;
-        below.private = below.private || uid != 0 && odd.private;
+        below.private = below.private || uid != 0 && odd.has(PRIVATE);
         for path in odd.special {
             let node = view.lookup(&path, false)?.filter(|node| node.path == path);
             if node.is_some_and(|node| node.meta.is_file() && node.meta.mode() & SPECIAL != 0) {
@@ -46,41 +47,81 @@ pub fn below(store: &Store, chain: &Chain, view: &View, uid: u32) -> Result<Lowe
     Ok(below)
 }
 
+/// Whether the command of `request` can come across a device of the store.
+pub fn has_devices(store: &Store, request: &RunRequest) -> Result<bool, Cause> {
+    // The sandbox has a /dev of its own.
+    let mut trees: Vec<_> = request.chain.ids().into_iter().map(|id| (id, DEVICE_OUTSIDE_DEV)).collect();
+    for mount in &request.mounts {
+        if let Mount::Tree { chain, .. } | Mount::Scratch { from: Some((chain, _)), .. } = mount {
+            trees.extend(chain.ids().into_iter().map(|id| (id, DEVICE)));
+        }
+    }
+    for (tree, flag) in trees {
+        if odd_files(store, &tree)?.has(flag) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// Fails if a command wrote to what stands for a device, which would turn it into a regular file.
+pub fn check_devices(root: &Path) -> io::Result<()> {
+    layer::walk(root, b"", &mut |disk, path, meta| {
+        let is_device = || rustix::fs::lgetxattr(disk, tar::DEVICE_XATTR, &mut [0u8; 0]).is_ok();
+        if meta.is_file() && meta.len() > 0 && is_device() {
+            let path = String::from_utf8_lossy(path);
+            return Err(io::Error::other(format!("it wrote to the device /{path}; only those in /dev work")));
+        }
+        Ok(())
+    })
+}
+
+/// Some file may not be read by everybody.
+const PRIVATE: u8 = b'p';
+const DEVICE: u8 = b'd';
+const DEVICE_OUTSIDE_DEV: u8 = b'o';
+
 /// Files of a tree that need care.
 #[derive(Default)]
 struct Odd {
-    /// Some may not be read by everybody.
-    private: bool,
+    flags: BTreeSet<u8>,
     /// Those with setuid or setgid.
     special: Vec<Vec<u8>>,
 }
 
-/// Looked up once for each tree: `private` or nothing, then paths, each closed by a zero byte.
+impl Odd {
+    fn has(&self, flag: u8) -> bool {
+        self.flags.contains(&flag)
+    }
+}
+
+/// Looked up once for each tree: the flags, then the paths, each after a zero byte.
 fn odd_files(store: &Store, tree: &Digest) -> Result<Odd, Cause> {
-    let mut key = Key::new("odd files 1");
+    let mut key = Key::new("odd files 2");
     key.bytes(tree.as_bytes());
     let key = key.finish();
     if let Some(known) = store.get_step(&key)? {
-        let mut words = known.split(|byte| *byte == 0);
-        let private = words.next() == Some(b"private");
-        let special = words.filter(|path| !path.is_empty()).map(<[u8]>::to_vec).collect();
-        return Ok(Odd { private, special });
+        let mut words = known.split(|byte| *byte == 0).map(<[u8]>::to_vec);
+        return Ok(Odd { flags: words.next().into_iter().flatten().collect(), special: words.collect() });
     }
     let mut odd = Odd::default();
-    layer::walk(&store.tree_path(tree), b"", &mut |_, path, meta| {
+    layer::walk(&store.tree_path(tree), b"", &mut |disk, path, meta| {
         let needed = if meta.is_dir() { 0o005 } else { 0o004 };
-        odd.private |= (meta.is_dir() || meta.is_file()) && meta.mode() & needed != needed;
+        if (meta.is_dir() || meta.is_file()) && meta.mode() & needed != needed {
+            odd.flags.insert(PRIVATE);
+        }
         if meta.is_file() && meta.mode() & SPECIAL != 0 {
             odd.special.push(path.to_vec());
         }
+        // A file that its owner may not read can be a device too.
+        if meta.is_file() && !matches!(tar::read_device(disk, meta), Ok(None)) {
+            odd.flags.insert(DEVICE);
+            odd.flags.extend((!path.starts_with(b"dev/")).then_some(DEVICE_OUTSIDE_DEV));
+        }
         Ok(())
     })?;
-    let mut record = if odd.private { b"private".to_vec() } else { Vec::new() };
-    for path in &odd.special {
-        record.push(0);
-        record.extend(path);
-    }
-    store.put_step(&key, &record)?;
+    let words = [vec![odd.flags.iter().copied().collect()], odd.special.clone()].concat();
+    store.put_step(&key, &words.join(&0))?;
     Ok(odd)
 }
 

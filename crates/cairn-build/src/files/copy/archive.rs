@@ -21,9 +21,8 @@ pub fn unpack(copy: &Copy<'_>, from: &View, node: &Node, to: &mut Upper) -> Resu
     if !node.meta.is_file() {
         return Ok(false);
     }
-    let mut file = from.open(node)?;
-    let name = || format!("/{}", String::from_utf8_lossy(&node.path));
-    unpack_file(copy, &mut file, &name(), to)
+    let name = format!("/{}", String::from_utf8_lossy(&node.path));
+    from.with_file(node, |file| unpack_file(copy, file, &name, to))
 }
 
 /// As [`unpack`], for a file that is already open.
