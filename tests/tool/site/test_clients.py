@@ -69,11 +69,11 @@ class Clients(unittest.TestCase):
         self.withdraw_first_but_serve_its_votes()
         move_tag("1", self.first)
         self.assertEqual(verify(":1"), 4)
-        for options, takes_tag in ([], True), (["--digests-only"], False):
+        for options in [], ["--digests-only"]:
             said = world.cairn("ada", "policy", "export", world.export, "--mirror", HOST, *options)
-            self.assertEqual("podman cannot tell" in said, takes_tag)
-            answers = [world.skopeo_takes(TOP + end) for end in (":1", f"@{self.first}", f"@{fixed}")]
-            self.assertEqual(answers, [takes_tag, False, True])
+            self.assertIn(f"{TOP}:1 only by digest", said)
+            answers = [world.skopeo_takes(TOP + end) for end in (":1", ":latest", f"@{self.first}", f"@{fixed}")]
+            self.assertEqual(answers, [False, False, False, True])
 
     def test_a_page_has_the_changes_every_fingerprint_and_the_teams_own_lines(self) -> None:
         world, settings = self.world, self.world.tree / "catalogue.toml"

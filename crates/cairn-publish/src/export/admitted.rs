@@ -118,14 +118,16 @@ impl Package {
             self.admitted().filter(|version| version.tag != "latest").map(|one| (one.tag.as_str(), one));
         numbered
             .chain(latest)
-            .filter(|(_, version)| !self.lookalikes(&version.tag).any(|refused| refused.is_current))
+            .filter(|(_, version)| self.lookalike(&version.tag).is_none())
             .map(|(tag, version)| (tag, version.tag.as_str()))
             .collect()
     }
 
-    /// Refused images that a rule for this tag cannot tell from admitted ones, because it cannot name a digest.
-    pub fn lookalikes<'a>(&'a self, tag: &'a str) -> impl Iterator<Item = &'a Version> {
-        self.refused().filter(move |version| version.had_quorum && version.tag == tag)
+    /// An image that must stay out, and that a rule for this tag would let in, because it cannot name a digest.
+    /// An older one whose votes have merely run out does no more harm than a replaced one.
+    pub fn lookalike(&self, tag: &str) -> Option<&Version> {
+        let must_stay_out = |version: &Version| version.is_current || version.status.is_rejected();
+        self.refused().find(|version| version.had_quorum && version.tag == tag && must_stay_out(version))
     }
 }
 
@@ -151,8 +153,10 @@ mod tests {
             ([older("1", Replaced), current("2", Withdrawn)], "1=1"),
             ([older("1", Replaced), current("1", Disputed)], ""),
             ([older("latest", Replaced), current("2", Disputed)], ""),
-            // A fix that keeps the version must reach those who pull by tag.
-            ([older("1", Withdrawn), current("1", Trusted)], "1=1 latest=1"),
+            // After a fix that keeps the version, a site could serve the withdrawn image under the same tag.
+            ([older("1", Withdrawn), current("1", Trusted)], ""),
+            ([older("1", Disputed), current("1", Trusted)], ""),
+            ([older("1", Replaced), current("1", Trusted)], "1=1 latest=1"),
             // Two platforms.
             ([current("1", Trusted), current("1", Unvouched)], "1=1 latest=1"),
             ([current("1", Trusted), current("1", Disputed)], ""),

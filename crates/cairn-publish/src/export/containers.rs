@@ -5,7 +5,7 @@
 //!
 //! ```text
 //! NAME@DIGEST   votes, if cairn accepts that image or index
-//! NAME:TAG      votes that name the version which belongs under this tag
+//! NAME:TAG      votes that name the version which belongs under this tag, unless an image of that version is rejected
 //! NAME          rejected
 //! GROUP         votes; this is reached only by packages that are newer than the export
 //! ```
@@ -91,7 +91,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
         for version in package.versions.iter().filter(|one| one.status.keeps_votes() || one.is_current) {
             signatures += write_lookaside(dir, name, version, &paths)?;
         }
-        warn_of_lookalikes(export, name, package);
+        note_missing_tag(export, name, package);
     }
     Ok(signatures)
 }
@@ -175,14 +175,10 @@ fn note_uncheckable(export: &Export<'_>) {
     }
 }
 
-fn warn_of_lookalikes(export: &Export<'_>, name: &Name, package: &Package) {
-    if export.request.digests_only || checkable(package).next().is_none() {
-        return;
-    }
-    if let Some(refused) = package.tags().into_values().find_map(|tag| package.lookalikes(tag).next()) {
-        export.output.warn(&format!(
-            "by tag, podman cannot tell {name}:{} from an image of the same version that is {}; \
-             pull by digest, which --digests-only enforces",
+fn note_missing_tag(export: &Export<'_>, name: &Name, package: &Package) {
+    if let Some(refused) = checkable(package).find_map(|version| package.lookalike(&version.tag)) {
+        export.output.note(&format!(
+            "podman and skopeo accept {name}:{} only by digest, because an image of the same version is {}",
             refused.tag,
             refused.status.name()
         ));
