@@ -4,6 +4,9 @@ mod changes;
 pub(crate) mod copies;
 mod names;
 mod past;
+mod signed;
+
+pub use signed::SeenRoot;
 
 use crate::signature_file;
 use crate::signer::Signer;
@@ -21,7 +24,7 @@ use cairn_trust::roots::{self, Signers};
 use cairn_trust::statement::{Root, Statement};
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// How long a root document lasts unless somebody says otherwise.
 pub const ROOT_DAYS: u32 = 365;
@@ -38,25 +41,40 @@ pub struct Proposal {
     /// The highest version in the tree, whoever signed it.
     pub newest: Option<Root>,
     known: Option<KnownRoot>,
+    /// Where this machine remembers the roots that were signed on it.
+    signed_roots: PathBuf,
     pub now: i64,
 }
 
-/// A root document whose changes its signer has agreed to. Only [`Proposal::show`] makes one.
-pub struct SeenRoot<'a>(&'a Root);
-
 impl Proposal {
-    pub fn read(tree: &Path, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
+    pub fn read(tree: &Path, known: Option<KnownRoot>, signed_roots: PathBuf, now: i64) -> Result<Proposal> {
         let evidence = Evidence::tree(tree);
         let files = TrustFiles::read(&evidence).map_err(unusable)?;
-        Proposal::new(evidence, files, known, now)
+        Proposal::new(evidence, files, known, signed_roots, now)
     }
 
-    fn new(evidence: Evidence, files: TrustFiles, known: Option<KnownRoot>, now: i64) -> Result<Proposal> {
+    fn new(
+        evidence: Evidence,
+        files: TrustFiles,
+        known: Option<KnownRoot>,
+        signed_roots: PathBuf,
+        now: i64,
+    ) -> Result<Proposal> {
         let people = files.people().map_err(unusable)?;
         let policy = files.policy(&people).map_err(unusable)?;
         let keyring = files.keyring(&people, &policy).map_err(unusable)?;
-        let mut proposal =
-            Proposal { evidence, files, people, policy, keyring, accepted: None, newest: None, known, now };
+        let mut proposal = Proposal {
+            evidence,
+            files,
+            people,
+            policy,
+            keyring,
+            accepted: None,
+            newest: None,
+            known,
+            signed_roots,
+            now,
+        };
         let Proposal { evidence, keyring, policy, .. } = &proposal;
         let versions = directory::root_versions(evidence).map_err(unusable)?;
         let newest = versions.last().copied().unwrap_or(1);
@@ -163,6 +181,7 @@ impl Proposal {
 
     /// Writes a document from [`Proposal::draft`].
     pub fn propose(&self, root: &Root) -> Result<()> {
+        self.remember_abandoned(root)?;
         let directory = root_directory(root.version);
         // Signatures over the document that is being replaced do not count for the new one.
         for name in self.evidence.signature_names(&directory).map_err(doing("read trust/root"))? {
@@ -181,7 +200,8 @@ impl Proposal {
 
     /// Replaces the files below `trust/` and proposes them. Writes nothing unless verifiers could use them.
     pub fn amend(&self, files: TrustFiles) -> Result<(Proposal, Root)> {
-        let mut amended = Proposal::new(self.evidence.clone(), files, self.known, self.now)?;
+        let mut amended =
+            Proposal::new(self.evidence.clone(), files, self.known, self.signed_roots.clone(), self.now)?;
         // A name that has lost its packages must not delay the revocation of a key.
         if amended.changes_policy() {
             amended.check_names()?;
@@ -214,22 +234,16 @@ impl Proposal {
         Ok(root)
     }
 
-    /// Gives `confirm` what the document changes, and whether it only renews the accepted one for the usual time.
-    pub fn show<'a>(
-        &self,
-        root: &'a Root,
-        earlier: changes::Earlier<'_>,
-        confirm: impl FnOnce(&[String], bool) -> Result<()>,
-    ) -> Result<SeenRoot<'a>> {
+    /// Whether the document only renews the accepted one, for no longer than usual.
+    fn is_plain_renewal(&self, root: &Root) -> bool {
         // The day allows for a proposer whose clock is ahead.
-        let is_renewal = self.accepted.as_ref().is_some_and(|before| root.renews(before))
-            && root.expires <= self.now + i64::from(ROOT_DAYS + 1) * DAY;
-        confirm(&self.changes(root, earlier), is_renewal)?;
-        Ok(SeenRoot(root))
+        self.accepted.as_ref().is_some_and(|before| root.renews(before))
+            && root.expires <= self.now + i64::from(ROOT_DAYS + 1) * DAY
     }
 
     /// Signs with a key that counts for both the accepted root and this one, or else with one for each.
-    pub fn sign(&self, SeenRoot(root): SeenRoot<'_>, person: &Person, ssh_key: Option<&Path>) -> Result<()> {
+    pub fn sign(&self, seen: SeenRoot<'_>, ssh_key: Option<&Path>) -> Result<()> {
+        let (root, person) = (seen.root, self.person(seen.person)?);
         let lists =
             |root: &Root, key: &Key| root.people.iter().any(|(_, keys)| keys.contains(&key.fingerprint));
         let was_listed = |key: &Key| self.accepted.as_ref().is_some_and(|before| lists(before, key));
@@ -254,7 +268,8 @@ impl Proposal {
                 &signatures,
                 &signer.file_name("root"),
                 &statement,
-            )
+            )?;
+            self.remember_signed(&seen)
         })
     }
 

@@ -114,7 +114,8 @@ impl Workspace {
 
     /// The files below `trust/`, whether or not a root in force lists them.
     pub fn proposal(&self) -> Result<Proposal> {
-        Proposal::read(self.root()?, self.state()?.read()?.root, now()?)
+        let signed_roots = self.state_file()?.file.with_file_name("signed-roots");
+        Proposal::read(self.root()?, self.state()?.read()?.root, signed_roots, now()?)
     }
 
     /// What this machine remembers of the project.

@@ -56,3 +56,25 @@ class Consent(unittest.TestCase):
     def test_a_root_that_lasts_longer_than_usual_is_not_a_plain_renewal(self) -> None:
         self.team.run("ada", "cairn policy propose --days 3000")
         self.refuses("ada", "policy sign --as ada")
+
+
+class OneRootForEachNumber(unittest.TestCase):
+    def test_a_root_that_was_signed_or_accepted_here_has_no_twin_on_another_branch(self) -> None:
+        team = Team()
+        team.turn("ada", "cairn key revoke eve && cairn policy sign --as ada")
+        team.turn("bob", "cairn policy sign --as bob")
+        team.turn("eve", "cairn policy show")
+        for who, back, verb in ("ada", 1, "signed"), ("eve", 2, "accepted"):
+            team.run(who, f"git checkout -qb older HEAD~{back} && cairn policy propose")
+            for command in f"policy sign --as {who}", f"policy setup {who}":
+                self.assertIn(f"another root 2 was {verb}", team.run(who, f"cairn {command} --yes", 1))
+            self.assertEqual(team.run(who, "find trust/root/2 -name '*.sig'"), "")
+
+    def test_an_unfinished_root_can_be_corrected_with_consent(self) -> None:
+        team = Team()
+        team.turn("ada", "cairn policy propose --days 200 && cairn policy sign --as ada")
+        team.turn("bob", "cairn policy propose --days 300")
+        team.pull("ada")
+        self.assertIn("which you have signed", team.run("ada", f"{UNATTENDED} policy sign --as ada", 2))
+        team.turn("ada", "cairn policy sign --as ada && cairn policy propose && cairn policy sign --as ada")
+        self.assertIn("root 2:", team.turn("bob", "cairn policy sign --as bob && cairn policy show"))

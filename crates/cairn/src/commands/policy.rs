@@ -44,8 +44,8 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
         PolicyCommand::Sign(args) => {
             let proposal = workspace.proposal()?;
             let (person, root) = (proposal.person(&args.person)?, proposal.to_sign()?);
-            let seen = prompt::confirm_root(workspace.root()?, &proposal, root, args.consent)?;
-            proposal.sign(seen, person, args.ssh_key.as_deref())?;
+            let seen = prompt::confirm_root(workspace.root()?, &proposal, root, &person.id, args.consent)?;
+            proposal.sign(seen, args.ssh_key.as_deref())?;
             output.note(&format!("{} signed root {}: commit trust/", person.id, root.version));
             Ok(())
         }

@@ -52,11 +52,12 @@ pub fn confirm_root<'a>(
     tree: &Path,
     proposal: &Proposal,
     root: &'a Root,
+    person: &'a str,
     consent: Consent,
 ) -> Result<SeenRoot<'a>> {
-    proposal.show(root, &|path, hash| earlier(tree, path, hash), |lines, is_renewal| {
+    proposal.show(root, person, &|path, hash| earlier(tree, path, hash), |lines, needs_consent| {
         eprintln!("{}", lines.join("\n"));
-        if is_renewal {
+        if !needs_consent {
             return Ok(());
         }
         let question = "Compare new fingerprints with their owners. Sign this root?";

@@ -133,12 +133,12 @@ fn sign(workspace: &Workspace, mut proposal: Proposal, args: &Setup, output: Out
     if is_new {
         proposal.check_names()?;
     }
-    let seen = confirm_root(workspace.root()?, &proposal, &root, args.consent)?;
+    let seen = confirm_root(workspace.root()?, &proposal, &root, me, args.consent)?;
     if is_new {
         proposal.propose(&root)?;
         show_proposed(&root, output);
     }
-    proposal.sign(seen, proposal.person(me)?, args.ssh.as_deref())?;
+    proposal.sign(seen, args.ssh.as_deref())?;
     let event = json!({"event": "root-signed", "version": root.version, "person": me});
     output.result(&format!("{me} signed root {}", root.version), event);
     Ok(())
