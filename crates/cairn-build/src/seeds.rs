@@ -1,30 +1,30 @@
-//! The opaque bytes that an image rests on.
+//! What an image rests on that is not source.
 //!
-//! Opaque is what a person cannot read: a file of a definition that is not UTF-8 text or
-//! has control characters, every image from outside the tree, and what a package's file
-//! `opaque` calls installed or a compiler. Everything else that enters a build is text in this
-//! tree or in a source archive with a stated hash.
+//! That is a file of a definition that is not text, every image from outside the tree, what a package's file `opaque`
+//! says its build uses, and generated code that the check of its archives did not reproduce.
 
 pub mod generated;
+pub mod list;
 
 use crate::emulator;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::graph;
 use cairn_core::platform::cross_package;
-use cairn_core::text::{count, is_text, visible, without_mark};
-use cairn_core::tree::{self, FileKind, OPAQUE, Package, Tree};
+use cairn_core::text::{count, is_text, visible};
+use cairn_core::tree::{self, FileKind, Package, Tree};
+use generated::Records;
+use list::Use;
 use std::collections::BTreeMap;
 use std::fs;
 
 /// `hex0`, the program that packages/bootstrap/stage0/hex0.hex0 explains byte by byte.
 const SEED: &str = "f9da99bcfe554fcd609eaeb8ccb7b60dbed2ab6cd494049f1a9173a495455700";
 
-/// How a line of `opaque` begins its reason, before a colon and in any case, if the file gets into the image.
-const INSTALLED: &str = "installed";
-
-/// How it begins if the file is a starting compiler, which compiles a compiler and is then thrown away.
-const COMPILER: &str = "compiler";
+/// Generated files with these endings are compiled. The other generated files only steer the build.
+const CODE: [&str; 8] = ["c", "cc", "cpp", "h", "hh", "rs", "c_shipped", "h_shipped"];
+/// So many generated files of an archive are named.
+const MAX_NAMED: usize = 4;
 
 const EMULATOR: &str = "the emulator";
 
@@ -36,13 +36,22 @@ pub struct Opaque {
     pub digest: Option<Digest>,
     /// What it is, if somebody wrote that down.
     pub what: String,
-    /// Whether it is a starting compiler.
-    compiler: bool,
+    kind: Use,
 }
 
 impl Opaque {
     pub fn is_seed(&self) -> bool {
         self.digest.is_some_and(|digest| digest.hex() == SEED)
+    }
+
+    /// Whether it is an image from outside the tree.
+    pub fn is_image(&self) -> bool {
+        self.kind == Use::Code && self.digest.is_some()
+    }
+
+    /// The seed comes first, and code before data.
+    pub fn rank(&self) -> impl Ord + use<> {
+        (!self.is_seed(), self.kind)
     }
 
     pub fn line(&self) -> String {
@@ -59,7 +68,8 @@ pub fn lines(tree: &Tree, targets: &[tree::Name]) -> Result<BTreeMap<tree::Name,
     let order = |of: &[tree::Name]| graph::order(tree, of).map_err(doing("order the packages"));
     let mut own = BTreeMap::new();
     for node in order(targets)? {
-        let line = |one: &Opaque| one.line() + if one.compiler { " (a starting compiler)" } else { "" };
+        let line =
+            |one: &Opaque| one.line() + if one.kind == Use::Compiler { " (a starting compiler)" } else { "" };
         let lines: Vec<String> = opaque(&tree.packages[&node.name])?.iter().map(line).collect();
         own.insert(node.name, lines);
     }
@@ -91,7 +101,7 @@ impl Ancestry {
             bytes: None,
             digest: Some(emulator::checksum()),
             what,
-            compiler: false,
+            kind: Use::Read,
         });
         Ok(())
     }
@@ -126,7 +136,7 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
         if !is_text(&bytes) {
             let place = package.path_of(&file.path);
             let (bytes, digest) = (Some(bytes.len() as u64), Some(digest));
-            found.push(Opaque { place, bytes, digest, what: String::new(), compiler: false });
+            found.push(Opaque { place, bytes, digest, what: String::new(), kind: Use::Installed });
         }
     }
     for (name, digest) in
@@ -138,58 +148,78 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
             bytes: None,
             digest: Some(digest),
             what,
-            compiler: false,
+            kind: Use::Code,
         });
     }
-    found.extend(installed(package)?);
+    found.extend(in_sources(package)?);
     Ok(found)
 }
 
-/// The opaque files of a package's sources that get into its image, and its starting compilers.
-fn installed(package: &Package) -> Result<Vec<Opaque>> {
-    let text = package.opaque_list().map_err(doing(format!("read {OPAQUE} of {}", package.name)))?;
-    let line = |line: &str| {
-        let (pattern, reason) = line.trim().split_once(char::is_whitespace)?;
-        let (keyword, what) = reason.split_once(':')?;
-        let [compiler, installed] =
-            [COMPILER, INSTALLED].map(|word| keyword.trim().eq_ignore_ascii_case(word));
-        let place = format!("{}, in its sources: {pattern}", package.name);
-        (compiler || installed).then(|| Opaque {
-            place,
-            bytes: None,
-            digest: None,
-            what: what.trim().to_owned(),
-            compiler,
-        })
+/// What the build uses of the package's sources that is not source.
+fn in_sources(package: &Package) -> Result<Vec<Opaque>> {
+    let lines = list::of(package)?;
+    let found = |paths: &str, what: &str, kind| Opaque {
+        place: format!("{}, in its sources: {paths}", package.name),
+        bytes: None,
+        digest: None,
+        what: what.to_owned(),
+        kind,
     };
-    Ok(without_mark(&text)
-        .lines()
-        .filter(|line| !line.trim_start().starts_with('#'))
-        .filter_map(line)
-        .collect())
+    let mut all = Vec::new();
+    for line in &lines {
+        if let Some((kind, what)) = line.stated_use().filter(|(kind, _)| *kind != Use::Unread) {
+            all.push(found(&line.pattern, what, kind));
+        }
+    }
+    let root = package.dir.ancestors().nth(3).filter(|_| package.application.is_none());
+    let Some(records) = root.map(Records::open).transpose()?.flatten() else { return Ok(all) };
+    let mut paths = records.unread_paths(package)?;
+    paths.retain(|path| {
+        path.rsplit_once('.').is_some_and(|(_, ending)| CODE.contains(&ending))
+            && !lines.iter().any(|line| line.fits(path))
+    });
+    if !paths.is_empty() {
+        let more = paths.split_off(paths.len().min(MAX_NAMED)).len();
+        paths.extend((more > 0).then(|| format!("and {more} more")));
+        all.push(found(&paths.join(" "), "generated code that our generators did not reproduce", Use::Code));
+    }
+    Ok(all)
 }
 
 /// The answer in short.
 pub fn sum(found: &[Opaque]) -> String {
-    if let Some((last, rest)) = found.split_last()
-        && last.place == EMULATOR
-    {
-        return format!("{} On x86, the build also trusts the emulator.", sum(rest));
-    }
-    let seeds = found.iter().filter(|opaque| opaque.is_seed()).count();
-    let compilers = found.iter().filter(|opaque| opaque.compiler).count();
-    let others = found.len() - seeds - compilers;
-    let other_files = count(others, "other binary file");
-    match (seeds, others) {
-        _ if compilers > 0 => format!(
-            "Not built from the seed alone: it rests on {} that nobody can read. {other_files} went into it.",
+    let number = |is: fn(&Opaque) -> bool| found.iter().filter(|one| is(one)).count();
+    let (seeds, images) = (number(Opaque::is_seed), number(Opaque::is_image));
+    let (compilers, emulators) =
+        (number(|one| one.kind == Use::Compiler), number(|one| one.place == EMULATOR));
+    let code = number(|one| one.kind == Use::Code) - images;
+    let data = found.len() - seeds - images - compilers - emulators - code;
+    let mut sum = match (compilers, images, seeds, code + data) {
+        (1.., ..) => format!(
+            "Not built from the seed alone: it rests on {} that nobody can read.",
             count(compilers, "starting compiler")
         ),
-        (0, 0) => "Built from text alone.".to_owned(),
-        (0, _) => format!("Not built from cairn's seed: {} went into it.", count(others, "binary file")),
-        (_, 0) => "Built from the 167-byte seed; no other binary file went into it.".to_owned(),
-        (..) => format!("Built from the 167-byte seed. {other_files} went into it too."),
+        (0, 1.., ..) => {
+            format!("cairn cannot tell what went into {} from elsewhere.", count(images, "image"))
+        }
+        (0, 0, 0, 0) => "Built from text alone.".to_owned(),
+        (0, 0, 0, _) => "Not built from cairn's seed.".to_owned(),
+        (0, 0, _, 0) => "Built from the 167-byte seed; no other binary file went into it.".to_owned(),
+        (0, 0, _, _) => "Built from the 167-byte seed, but not from source alone.".to_owned(),
+    };
+    if code > 0 {
+        sum += &format!(" It uses code from others' compilers or generators in {}.", count(code, "place"));
     }
+    if data > 0 {
+        sum += &format!(
+            " {} went into it.",
+            count(data, if seeds > 0 { "other binary file" } else { "binary file" })
+        );
+    }
+    if emulators > 0 {
+        sum += " On x86, the build also trusts the emulator.";
+    }
+    sum
 }
 
 #[cfg(test)]
@@ -203,15 +233,19 @@ mod tests {
             bytes: Some(167),
             digest: Digest::from_hex(digest).ok(),
             what: String::new(),
-            compiler: false,
+            kind: Use::Installed,
         };
         let (seed, other) = (|| opaque(SEED), || opaque(&SEED.replace('f', "e")));
         assert_eq!(sum(&[]), "Built from text alone.");
         assert_eq!(sum(&[seed()]), "Built from the 167-byte seed; no other binary file went into it.");
-        assert_eq!(sum(&[other()]), "Not built from cairn's seed: 1 binary file went into it.");
+        assert_eq!(sum(&[other()]), "Not built from cairn's seed. 1 binary file went into it.");
+        let bundle = Opaque { digest: None, kind: Use::Code, ..other() };
         assert_eq!(
-            sum(&[seed(), other(), other()]),
-            "Built from the 167-byte seed. 2 other binary files went into it too."
+            sum(&[seed(), other(), bundle]),
+            "Built from the 167-byte seed, but not from source alone. It uses code from others' compilers or \
+             generators in 1 place. 1 other binary file went into it."
         );
+        let image = Opaque { kind: Use::Code, ..other() };
+        assert_eq!(sum(&[seed(), image]), "cairn cannot tell what went into 1 image from elsewhere.");
     }
 }

@@ -22,7 +22,6 @@ pub mod lint;
 pub mod mirror_table;
 pub mod new;
 pub mod opaque;
-pub mod opaque_list;
 mod packager;
 pub mod provenance;
 pub mod scan;

@@ -2,11 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use cairn_build::seeds::list::Line;
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 
 use crate::deletions::Deletions;
 use crate::file_type::Kind;
-use crate::opaque_list::Line;
 use crate::scan::BinaryFile;
 
 /// Files of one directory that are neither deleted nor listed.
@@ -80,7 +80,7 @@ fn unexplained(directory: &str, files: &[&BinaryFile]) -> Unexplained {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::opaque_list;
+    use cairn_build::seeds::list;
 
     #[test]
     fn everything_is_deleted_or_listed_or_said() {
@@ -96,7 +96,7 @@ mod tests {
         let look = |removed: &[&str], listed: &str| {
             let removed = removed.iter().map(ToString::to_string).collect();
             let deletions = Deletions { removed, ..Deletions::default() };
-            let listed = opaque_list::parse(listed).expect("a good list");
+            let listed = list::parse(listed).expect("a good list");
             let review = review(&found, &deletions, &listed).expect("good patterns");
             let open = review.unexplained.iter().map(|one| format!("{}: {}", one.path, one.what));
             (open.collect::<Vec<_>>(), review.idle, review.data)

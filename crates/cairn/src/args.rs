@@ -131,7 +131,7 @@ pub enum Command {
     Log(Log),
     /// Open a shell where a package's RUN lines run
     Shell(Shell),
-    /// List the binary files that went into an image
+    /// List what went into an image that is not source
     #[command(after_help = "Example:
   cairn seeds python")]
     Seeds(Seeds),

@@ -14,6 +14,7 @@
 //!     DIFFERENCE  WHO  REASON
 //! ```
 
+use super::list::{self, Use};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
@@ -145,18 +146,40 @@ impl Records {
         self.text(source)?.map(|text| self.parse(source, &text)).transpose()
     }
 
-    /// The archives of these packages that have no record or leave files to read, each with its lines.
+    /// The files of a package's archives that are left to read.
+    pub fn unread_paths(&self, package: &Package) -> Result<Vec<String>> {
+        let mut paths = Vec::new();
+        for (source, _) in archives(package) {
+            paths.extend(
+                self.get(source)?.unwrap_or_default().unread.into_iter().flat_map(|group| group.paths),
+            );
+        }
+        Ok(paths)
+    }
+
+    /// The archives of these packages that have no record or leave files to read, once for each line. Files that a
+    /// package's `opaque` says no step reads are left out.
     pub fn unchecked<'a>(
         &self,
         packages: impl Iterator<Item = &'a Package>,
-    ) -> Result<Vec<(String, Vec<String>)>> {
-        let mut found = Vec::new();
-        for (source, url) in BTreeMap::from_iter(packages.flat_map(archives)) {
-            let lines = self.get(source)?.map(|record| record.left_to_read().collect());
-            found.push((url.file_name(), lines.unwrap_or_else(|| vec!["no record".to_owned()])));
+    ) -> Result<BTreeSet<(String, String)>> {
+        let mut found = BTreeSet::new();
+        for package in packages {
+            let mut unused = list::of(package)?;
+            unused.retain(|line| line.stated_use().is_none_or(|(kind, _)| kind == Use::Unread));
+            for (source, url) in archives(package) {
+                let Some(record) = self.get(source)? else {
+                    found.insert((url.file_name(), "no record".to_owned()));
+                    continue;
+                };
+                for mut group in record.unread {
+                    group.paths.retain(|path| !unused.iter().any(|line| line.fits(path)));
+                    if !group.paths.is_empty() {
+                        found.insert((url.file_name(), group.line()));
+                    }
+                }
+            }
         }
-        found.retain(|(_, lines)| !lines.is_empty());
-        found.sort();
         Ok(found)
     }
 

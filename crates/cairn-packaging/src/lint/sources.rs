@@ -8,8 +8,8 @@ use crate::deletions::{Deletions, Exclusion, deletions};
 use crate::fixes::{Fixes, PACKAGING};
 use crate::new::locked;
 use crate::opaque::{Unexplained, review};
-use crate::opaque_list::{self, Line};
 use crate::scan::{self, BinaryFile};
+use cairn_build::seeds::list::{self, Use};
 use cairn_build::sources::scan_key;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
@@ -52,12 +52,15 @@ pub fn scan_all<F: Fn(u64) + Sync>(packages: &[&Package], store: &Store, start: 
 
 pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let mut sources = Sources::default();
-    let listed = list(package)?;
+    let listed = list::of(package)?;
     let deletions = deletions(&package.recipe);
     let mut all_files = Vec::new();
-    let mut idle: BTreeSet<usize> = listed.iter().map(|line| line.number).collect();
+    // The scan finds only binary files, and these lines may be about text.
+    let binary =
+        listed.iter().filter(|line| !matches!(line.stated_use(), Some((Use::Code | Use::Unread, _))));
+    let mut idle: BTreeSet<usize> = binary.map(|line| line.number).collect();
     let place = package.path_of(OPAQUE);
-    let (is_list, mut general) = (is_list(package), BTreeSet::new());
+    let is_list = is_list(package);
     for (checksum, source) in &package.needs.sources {
         let Some(found) = sources.files(package, store, checksum, &source.url)? else { continue };
         let member = is_list.then(|| member_name(&source.url)).flatten();
@@ -66,10 +69,6 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
             None => listed.clone(),
         };
         let bad = |bad| Failure::failed(format!("{}: a deletion in a RUN: {bad}", package.name));
-        // Released trees explain a path once for all members of a list. That still passes, with warnings.
-        let lenient = review(&found, &deletions, &[&listed[..], &lines].concat()).map_err(bad)?;
-        general.extend(listed.iter().map(|line| line.number).filter(|number| !lenient.idle.contains(number)));
-        let is_warning = lenient.unexplained.is_empty();
         let review = review(&found, &deletions, &lines).map_err(bad)?;
         sources.data += review.data;
         for line in lines.iter().filter(|line| !review.idle.contains(&line.number)) {
@@ -83,12 +82,11 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
                 }
                 None => (path, what),
             };
-            let finding = finding(
+            finding(
                 place.clone(),
                 format!("{path}: {what}: neither deleted before use nor explained"),
                 format!("delete it before the build with `rm -r`, or add the line `{path}  REASON` here"),
-            );
-            Finding { is_warning, ..finding }
+            )
         }));
         all_files.extend(found);
     }
@@ -102,8 +100,7 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
         };
         sources.findings.extend(idle.into_iter().map(|number| {
             let message = "this line matches no file of the sources".to_owned();
-            let finding = finding(format!("{place}:{number}"), message, hint.to_owned());
-            Finding { is_warning: general.contains(&number), ..finding }
+            finding(format!("{place}:{number}"), message, hint.to_owned())
         }));
     }
     sources.findings.extend(missing_fixes(package, store));
@@ -197,13 +194,6 @@ fn patches_one_of(file: &str, urls: &[String]) -> bool {
 
 fn finding(place: String, message: String, hint: String) -> Finding {
     Finding::about(OPAQUE, place, message, hint)
-}
-
-fn list(package: &Package) -> Result<Vec<Line>> {
-    let place = package.path_of(OPAQUE);
-    let text = package.opaque_list().map_err(doing(format!("read {place}")))?;
-    let bad = |error| Failure::failed(format!("{place}: {error}"));
-    opaque_list::parse(&text).map_err(bad)
 }
 
 /// What is in a source; `None` if it is not in the store, an error if it is no archive.

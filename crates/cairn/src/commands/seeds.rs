@@ -9,6 +9,7 @@ use cairn_core::json::Value;
 use cairn_core::platform::Platform;
 use cairn_core::text::visible_line;
 use cairn_workspace::Workspace;
+use std::collections::BTreeSet;
 
 pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
     let tree = workspace.tree()?;
@@ -17,7 +18,7 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
     if workspace.platform() == Platform::Arm64 {
         below.add_cross(tree, &workspace.on(Platform::Amd64).tree().cloned().unwrap_or_default())?;
     }
-    let Ancestry { found, definitions } = workspace.seeds_through_pins(below)?;
+    let Ancestry { mut found, definitions } = workspace.seeds_through_pins(below)?;
     let records = if workspace.application().is_none() { Records::open(workspace.root()?)? } else { None };
     let packages = definitions.keys().filter_map(|name| tree.packages.get(name));
     let unchecked = records.map(|records| records.unchecked(packages)).transpose()?;
@@ -28,11 +29,10 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         if unchecked.is_empty() {
             output.note("The records in provenance/ leave no build file to read.");
         }
-        for (archive, lines) in unchecked {
-            lines.iter().for_each(|line| show_unchecked(&archive, line, output));
-        }
+        unchecked.iter().for_each(|(archive, line)| show_unchecked(archive, line, output));
         return Ok(());
     }
+    found.sort_by_key(Opaque::rank);
     found.iter().for_each(|opaque| show(opaque, output));
     if !output.json {
         println!("{}", sum(&found));
@@ -43,7 +43,8 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         count(definitions.len(), "definition")
     ));
     if let Some(unchecked) = unchecked.filter(|unchecked| !unchecked.is_empty()) {
-        let archives = count(unchecked.len(), "archive");
+        let archives =
+            count(BTreeSet::from_iter(unchecked.iter().map(|(archive, _)| archive)).len(), "archive");
         output.note(&format!("Some build files of {archives} remain unchecked; --generated lists them."));
     }
     Ok(())

@@ -4,16 +4,43 @@
 //! # a comment
 //! tests/files      compressed test data; upstream's tests do not run in the build
 //! **/*.gmo         message catalogues, made anew from the .po files by make
+//! dist/main.js     code: upstream's bundle
 //! ```
 //!
 //! One line a pattern: a path or pattern as in an ignore file, blanks, and the reason.
 //! The paths are those in the source archive, without the directory all files are in. A
 //! pattern that fits a directory fits all in it. The file is no part of the package's
-//! context: a better reason does not rebuild anything.
+//! context: a better reason does not rebuild anything. A reason may begin with the name of a [`Use`] and a colon.
 //!
 //! In a list from a lock file, each path begins with one package and its version: `ring-0.17.14/tests`.
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
+use cairn_core::failure::{Failure, doing};
+use cairn_core::text::without_mark;
+use cairn_core::tree::{OPAQUE, Package};
+
+/// What becomes of a file. `cairn seeds` prints them in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Use {
+    /// A starting compiler, which compiles a compiler and is then thrown away.
+    Compiler,
+    /// The output of somebody else's compiler, bundler or generator, which runs or is compiled. It may be text.
+    Code,
+    /// Data that gets into the image.
+    Installed,
+    /// Data that shapes the image without getting into it.
+    Read,
+    /// Generated text that no step reads.
+    Unread,
+}
+
+const USES: [(&str, Use); 5] = [
+    ("compiler", Use::Compiler),
+    ("code", Use::Code),
+    ("installed", Use::Installed),
+    ("read", Use::Read),
+    ("unread", Use::Unread),
+];
 
 /// One line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,6 +60,13 @@ impl Line {
         let rest = self.pattern.strip_prefix(member)?;
         let pattern = if matches!(rest, "" | "/") { "**" } else { rest.strip_prefix('/')? };
         Some(Line { patterns: Patterns::new([pattern]).ok()?, ..self.clone() })
+    }
+
+    /// The use that the reason begins with, and the rest of it. Without one, no step reads the file.
+    pub fn stated_use(&self) -> Option<(Use, &str)> {
+        let (word, what) = self.reason.split_once(':')?;
+        let (_, stated) = USES.iter().find(|(name, _)| word.trim().eq_ignore_ascii_case(name))?;
+        Some((*stated, what.trim()))
     }
 
     /// Whether the line speaks of the file at `path`.
@@ -60,6 +94,13 @@ pub enum Error {
         /// Why.
         bad: BadPattern,
     },
+}
+
+/// The lines of a package's file.
+pub fn of(package: &Package) -> Result<Vec<Line>, Failure> {
+    let place = package.path_of(OPAQUE);
+    let text = package.opaque_list().map_err(doing(format!("read {place}")))?;
+    parse(without_mark(&text)).map_err(|error| Failure::failed(format!("{place}: {error}")))
 }
 
 /// Reads the file's text.
