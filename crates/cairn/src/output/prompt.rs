@@ -57,7 +57,9 @@ pub fn confirm_root<'a>(
 ) -> Result<SeenRoot<'a>> {
     proposal.show(root, person, &|path, hash| earlier(tree, path, hash), |lines, needs_consent| {
         eprintln!("{}", lines.join("\n"));
-        if !needs_consent {
+        // A first root binds nobody until people pass on its fingerprint, so a script may found a team.
+        let is_founded_by_script = proposal.is_first_ceremony() && !io::stdin().is_terminal();
+        if !needs_consent || is_founded_by_script {
             return Ok(());
         }
         let question = "Compare new fingerprints with their owners. Sign this root?";
