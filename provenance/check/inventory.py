@@ -36,6 +36,11 @@ C_HEADERS = {
     "byacc": ("yysccsid", r"(?m)^#define YYBYACC 1()"),
     "lrama": ("Lrama", r"(?m)^/\* A Bison parser, made by Lrama ([\d.]*\d)"),
 }
+# The endings of their inputs.
+INPUTS = {
+    ".y": "bison", ".yy": "bison", ".ypp": "bison", ".l": "flex", ".ll": "flex", ".lex": "flex", ".lpp": "flex",
+    ".gperf": "gperf", ".re": "re2c", ".re2c": "re2c", ".in.cc": "re2c",
+}
 # Programs in Rust wrote these parts of Rust's own source. The check cannot run them, so it only names the files.
 RUST_OUTPUTS = {
     "syn-internal-codegen": "vendor/syn-*/src/gen/*.rs",
@@ -78,7 +83,7 @@ def identify(path: Path) -> tuple[str, str] | None:
         return ("autoconf", version or "") if version or has_input else None
     if suffix not in C_SUFFIXES:
         version = stated(r"(?m)^# \S+ generated (?:automatically )?by automake ([\w.-]+)", head)
-        if version or path.stem.endswith("akefile") and path.with_suffix(".am").exists():
+        if version or path.with_suffix(".am").exists():
             return "automake", version or ""
         if re.search(r"(?m)^/\*.* by autoheader", head):
             return "autoheader", ""
@@ -88,8 +93,21 @@ def identify(path: Path) -> tuple[str, str] | None:
             return generator, version
     if re.search(r"\basso_values\[\] =", head):
         return "gperf", ""
-    inputs = {".y": "bison", ".l": "flex"} if suffix == ".c" else {}
-    return next(((name, "") for ending, name in inputs.items() if path.with_suffix(ending).exists()), None)
+    return by_input(path)
+
+
+def by_input(path: Path) -> tuple[str, str] | None:
+    """The generator whose input lies beside a C or C++ file, whatever the file's own comments say."""
+    stem = re.sub(r"\.(tab|yy|lex|hash)$", "", path.stem)
+    for ending, generator in INPUTS.items():
+        # A header beside the input of a lexer is usually written by hand.
+        if path.suffix.startswith(".h") and generator in ("flex", "re2c"):
+            continue
+        # yacc and lex have default names for their output.
+        has_default_name = (path.stem, ending) in (("y.tab", ".y"), ("lex.yy", ".l"))
+        if path.with_name(stem + ending).exists() or has_default_name and any(path.parent.glob(f"*{ending}")):
+            return generator, ""
+    return None
 
 
 def hints(text: str) -> str:
