@@ -13,6 +13,7 @@ mod hunks;
 
 use cairn_core::text::cve_numbers;
 use cairn_packed::archive::{self, Error, Limits};
+use regex_lite::Regex;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
@@ -56,10 +57,7 @@ impl Fixes {
     /// patches fix or its text names.
     pub fn missing(&self, definition: &str) -> Vec<String> {
         let mut known: BTreeSet<String> = cve_numbers(definition).into_iter().collect();
-        let patterns = patterns(definition);
-        for name in self.names().filter(|name| patterns.iter().any(|pattern| fits(pattern, name))) {
-            known.extend(self.cves_of(name));
-        }
+        known.extend(self.taken(definition).flat_map(|name| self.cves_of(name)));
         let (later, first) = self.since_release();
         // The first entry of a version also tells what upstream itself fixed in it.
         let patched = self.patched();
@@ -70,11 +68,21 @@ impl Fixes {
 
     /// The CVEs that upstream has fixed in this release, and those of the patches that the definition takes.
     pub(crate) fn applied(&self, definition: &str) -> BTreeSet<String> {
-        let patterns = patterns(definition);
-        let taken = self.names().filter(|name| patterns.iter().any(|pattern| fits(pattern, name)));
+        let taken = self.taken(definition);
         let mut cves = self.fixed_upstream();
         cves.extend(taken.flat_map(|name| [self.cves_of(name), self.cves_in_changelog(name)].concat()));
         cves
+    }
+
+    /// The names of the patches that the definition applies.
+    fn taken(&self, definition: &str) -> impl Iterator<Item = &str> {
+        let patterns = Vec::from_iter(patterns(definition).iter().filter_map(|one| Regex::new(one).ok()));
+        self.names().filter(move |name| patterns.iter().any(|pattern| pattern.is_match(name)))
+    }
+
+    /// Their texts.
+    pub(crate) fn taken_texts(&self, definition: &str) -> Vec<String> {
+        self.taken(definition).map(|name| self.text(name).to_owned()).collect()
     }
 
     /// The texts of the patches for each CVE, in Debian's order.
@@ -195,25 +203,6 @@ fn patterns(definition: &str) -> Vec<String> {
     found
 }
 
-/// As `grep -E`, for what such patterns are made of: words, `^`, `$`, `|` and groups.
-fn fits(pattern: &str, name: &str) -> bool {
-    if let Some((before, rest)) = pattern.rsplit_once('(')
-        && let Some((group, after)) = rest.split_once(')')
-    {
-        return group.split('|').any(|choice| fits(&format!("{before}{choice}{after}"), name));
-    }
-    pattern.split('|').any(|one| {
-        let (start, end) = (one.starts_with('^'), one.ends_with('$'));
-        let text = one.trim_start_matches('^').trim_end_matches('$');
-        match (start, end) {
-            (true, true) => name == text,
-            (true, false) => name.starts_with(text),
-            (false, true) => name.ends_with(text),
-            (false, false) => name.contains(text),
-        }
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -247,6 +236,7 @@ mod tests {
     fn fixes_that_a_group_or_a_continued_line_takes_are_not_reported_as_missing() {
         let missing = |definition: &str| fixes().missing(definition);
         assert_eq!(missing("RUN debian-fixes CVE \\\n  '^co(ffee|okie)' \\\n && make"), ["CVE-2026-1002"]);
+        assert_eq!(missing("RUN debian-fixes CVE '^c[a-o]+kie'"), ["CVE-2026-1002"]);
         assert_eq!(missing("RUN debian-fixes CVE\nCOPY cookie ."), ["CVE-2026-1002", "CVE-2026-1003"]);
         assert_eq!(missing("RUN debian-fixes '^(C(V|W)E|build)'"), ["CVE-2026-1002", "CVE-2026-1003"]);
     }

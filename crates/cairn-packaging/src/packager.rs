@@ -6,7 +6,7 @@ use cairn_core::failure::{Result, doing};
 use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
 use cairn_core::tree::{Name, Tree, read_text};
-use cairn_fetch::fetch::Fetcher;
+use cairn_fetch::fetch::{Fetcher, Mirrors};
 use cairn_fetch::{snapshot, sources};
 use cairn_workspace::Workspace;
 use std::collections::BTreeMap;
@@ -44,6 +44,12 @@ impl<'a> Packager<'a> {
             .filter(|url| uses_snapshots || snapshot::split(url).is_none())
             .collect();
         sources::open(self.store, self.fetcher, location, &more, checksum)
+    }
+
+    /// For files that an index lists now. They are too many to ask of the snapshot archive.
+    pub(crate) fn fetcher_without_mirrors(&self) -> Fetcher {
+        let Fetcher { directories, debian_mirror, .. } = self.fetcher;
+        Fetcher::new(directories.clone(), Mirrors::default(), debian_mirror.clone())
     }
 
     /// Stores a file from a registry or a public URL, and returns its hash.

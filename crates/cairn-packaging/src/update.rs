@@ -7,6 +7,7 @@
 //! registry    the same for crates, npm and PyPI
 //! patches     Debian's security patches, for definitions that take none yet
 //! other_uploads, ca_list   fixes that only a person can take: patches for other releases, and Mozilla's roots
+//! settled     findings that somebody has looked at
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
 //! records     the provenance of its new sources
@@ -27,6 +28,7 @@ mod patches;
 pub mod plan;
 mod records;
 mod registry;
+pub mod settled;
 mod support;
 pub(crate) mod upstream;
 
@@ -99,10 +101,9 @@ impl Proposal {
         moves.iter().all(|(from, to)| self.moves.iter().any(|own| own.0.key() == from.key() && own.1 == *to))
     }
 
-    /// What a list of updates says of a fallback.
-    fn as_fallback(&self) -> String {
-        let upload = self.moves.first().and_then(|(_, release)| release.debian.as_ref());
-        format!("if that does not download, {} is tried", upload.map_or(self.version(), IndexEntry::revision))
+    /// Whether it is a revision of Debian's that may or may not fix anything, because it does not download.
+    pub fn is_unread(&self) -> bool {
+        self.patches.as_ref().is_some_and(|patches| patches.cves.is_empty())
     }
 
     /// The release that it is mainly about.

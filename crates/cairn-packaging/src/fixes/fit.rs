@@ -1,7 +1,7 @@
 //! Whether a source lacks a fix that was written for another release. Nothing is applied: the lines of each hunk are
 //! looked for in the file that it changes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Like GNU patch, this ignores up to two lines of context at each end of a hunk.
 const MAX_FUZZ: usize = 2;
@@ -43,6 +43,15 @@ struct Hunk<'a> {
 /// The files that a patch changes.
 pub fn paths(patch: &str) -> impl Iterator<Item = &str> {
     hunks(patch).into_iter().map(|hunk| hunk.path)
+}
+
+/// Whether `taken` makes every change that `patches` make, whatever either is called and whichever CVE it names.
+pub fn is_within(patches: &[&str], taken: &[String]) -> bool {
+    fn changes(patch: &str) -> impl Iterator<Item = (char, &str)> {
+        hunks(patch).into_iter().flat_map(|hunk| hunk.lines).filter(|(sign, _)| *sign != ' ')
+    }
+    let made = BTreeSet::from_iter(taken.iter().flat_map(|patch| changes(patch)));
+    !made.is_empty() && patches.iter().flat_map(|patch| changes(patch)).all(|change| made.contains(&change))
 }
 
 /// How the patches for one CVE fit. `None` if the source has the fix, or lacks the code.
@@ -171,6 +180,13 @@ mod tests {
             assert_eq!(fit(&[FIX], file), expected, "{file}");
         }
         assert_eq!(of(&[FIX], &Files::new()), None);
+    }
+
+    #[test]
+    fn a_patch_that_is_taken_under_another_name_is_recognised_but_half_of_it_is_not() {
+        let taken = |text: &str| is_within(&[FIX], &[text.to_owned()]);
+        assert!(taken(&FIX.replace("a fix", "CVE-2030-1111").replace(" one", " other")));
+        assert!(!taken(&FIX.replace("+fixed", "+flawed")));
     }
 
     #[test]

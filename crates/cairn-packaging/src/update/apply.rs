@@ -2,7 +2,7 @@
 
 use super::batch::{self, Batch, Job};
 use super::commit::{self, Builder, Draft, Rejection};
-use super::plan::{Plan, followers, plan};
+use super::plan::{Plan, Replacement, followers, plan};
 use super::{Proposal, records};
 use crate::Packager;
 use cairn_build::Engine;
@@ -10,6 +10,7 @@ use cairn_core::branches::Branches;
 use cairn_core::failure::{Result, doing};
 use cairn_core::{graph, parallel};
 use cairn_fetch::fetch::MAX_DOWNLOADS;
+use cairn_fetch::fetch::debian::spelled;
 use std::collections::BTreeSet;
 use std::path::Path;
 
@@ -35,11 +36,14 @@ impl Updater<'_> {
         let mut proposals = Vec::from_iter(proposals);
         match self.mode {
             Mode::Show => {
-                for proposal in proposals {
-                    if proposal.is_fallback {
-                        outcome(proposal, Ok(Plan::remark(proposal.as_fallback())));
-                    } else {
-                        outcome(proposal, plan(&self.packager, self.branches, proposal, true));
+                let Updater { packager, branches, .. } = *self;
+                let plans = parallel::map(&proposals, MAX_DOWNLOADS, |one| preview(&packager, branches, one));
+                let mut needs_fallback = false;
+                for (proposal, plan) in proposals.into_iter().zip(plans) {
+                    let is_missing = plan.as_ref().is_ok_and(|plan| plan.is_missing);
+                    if !proposal.is_fallback || needs_fallback && !is_missing {
+                        needs_fallback = is_missing;
+                        outcome(proposal, plan);
                     }
                 }
             }
@@ -125,4 +129,16 @@ impl Updater<'_> {
         packager.write(&plan.files)?;
         Ok(Some(plan))
     }
+}
+
+/// Changes nothing. A fix is downloaded, because an index also lists files that the mirrors lack.
+fn preview(packager: &Packager<'_>, branches: &Branches, proposal: &Proposal) -> Result<Plan> {
+    let mut plan = plan(packager, branches, proposal, true)?;
+    let fetcher = packager.fetcher_without_mirrors();
+    let current = Packager { fetcher: &fetcher, ..*packager };
+    let is_missing = |Replacement { new, .. }: &Replacement| {
+        new.pool.as_ref().is_some_and(|pool| current.download(&spelled(pool), &[], &new.checksum).is_err())
+    };
+    plan.is_missing = proposal.is_fix && plan.replacements.iter().any(is_missing);
+    Ok(plan)
 }

@@ -1,6 +1,7 @@
 //! Looking for newer releases. Every package is either checked, or named with the reason.
 
-use super::other_uploads::Search;
+use super::other_uploads::{Found, Search};
+use super::settled::Settled;
 use super::support::Support;
 use super::upstream::{self, Origin, Upstream};
 use super::{Newer, Proposal, Release, ca_list, debian, edit, patches, registry};
@@ -13,7 +14,6 @@ use cairn_core::plan::Registry;
 use cairn_core::text::count;
 use cairn_core::tree::{Name, Package};
 use cairn_fetch::fetch::debian::VARIABLE;
-use cairn_fetch::fetch::{Fetcher, Mirrors};
 use cairn_fetch::index::{IndexEntry, Query, SourceIndex};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,6 +26,7 @@ const NO_ANSWER: &str = "no answer from the registry";
 #[derive(Clone, Copy)]
 pub struct Options<'a> {
     pub branches: &'a Branches,
+    pub settled: &'a Settled,
     /// In seconds since 1970.
     pub now: i64,
     pub only_fixes: bool,
@@ -39,6 +40,8 @@ pub struct Survey {
     pub proposals: Vec<Proposal>,
     /// What is newer, but for a person to decide.
     pub remarks: Vec<(Name, String)>,
+    /// Debian's revisions of other releases whose patches do not download.
+    pub unread: Vec<(Name, String)>,
     pub unchecked: BTreeMap<Name, Unchecked>,
     /// Why Debian's indexes could not be read at all.
     pub failure: Option<Failure>,
@@ -100,7 +103,7 @@ pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options<'_>) -> 
         }
     }
     if let Some(index) = &index {
-        survey.add_patches(packager, index, &sources);
+        survey.add_patches(packager, index, &sources, options.settled);
     }
     survey.outdated = index.map(|index| index.outdated).unwrap_or_default();
     survey
@@ -164,6 +167,13 @@ fn look_up(
             detail: format!("{} {}", one.name, one.version).trim().to_owned(),
         })
     })
+}
+
+impl Unchecked {
+    /// Whether another run could check it.
+    pub fn is_temporary(&self) -> bool {
+        self.reason == NO_ANSWER
+    }
 }
 
 impl Survey {
@@ -230,7 +240,8 @@ impl Survey {
             let detail = abridged(unchecked.into_iter().map(|why| why.detail).collect(), shown);
             self.unchecked.insert(name.clone(), Unchecked { reason, detail });
         }
-        if !held.is_empty() {
+        // Whoever wrote the program chose these, and nothing says that a newer one is a fix.
+        if !held.is_empty() && (options.named || !options.only_fixes) {
             let by = if upstream::is_list(package) { "its program" } else { "the definition" };
             self.remarks
                 .push((name.clone(), format!("newer than what {by} pins: {}", abridged(held, shown))));
@@ -253,21 +264,23 @@ impl Survey {
         packager: &Packager<'_>,
         index: &SourceIndex,
         sources: &[(&Package, &Upstream, bool)],
+        settled: &Settled,
     ) {
-        // These files are current, and too many to ask of the snapshot archive.
-        let Fetcher { directories, debian_mirror, .. } = packager.fetcher;
-        let fetcher = Fetcher::new(directories.clone(), Mirrors::default(), debian_mirror.clone());
+        let fetcher = packager.fetcher_without_mirrors();
         let current = &Packager { fetcher: &fetcher, ..*packager };
         let found = parallel::map(sources, LOOKUPS, |(package, one, _)| {
-            patches::find(current, index, one, &package.recipe.text)
+            patches::find(current, index, one, &settled.definition(package))
         });
         for (&(package, one, has_fix), patches) in sources.iter().zip(found) {
             let package = package.name.clone();
-            if let Some(patches) = patches.filter(|patches| !has_fix || !patches.cves.is_empty()) {
+            let is_open = |revision: &str| !has_fix && !settled.has(&package, revision);
+            if let Some(patches) =
+                patches.filter(|patches| !patches.cves.is_empty() || is_open(patches.upload.revision()))
+            {
                 let moves = vec![(one.clone(), Release::listed(&patches.upload))];
                 self.proposals
                     .push(Proposal { patches: Some(patches), ..Proposal::new(&package, true, moves) });
-            } else if let Some(upload) = debian::unused_patches(index, one).filter(|_| !has_fix) {
+            } else if let Some(upload) = debian::unused_patches(index, one).filter(|upload| is_open(upload)) {
                 let remark = format!(
                     "Debian fixes {} in {upload}; the definition does not use its patches",
                     one.version
@@ -275,16 +288,18 @@ impl Survey {
                 self.remarks.push((package, remark));
             }
         }
-        let search = Search { packager, current, index, proposals: &self.proposals };
+        let search = Search { packager, current, index, settled, proposals: &self.proposals };
         let mut users: BTreeMap<_, (&Upstream, Vec<&Package>)> = BTreeMap::new();
         for (package, one, _) in sources {
             users.entry((one.archive().checksum, &one.revision)).or_insert((one, Vec::new())).1.push(package);
         }
         let users = Vec::from_iter(users.into_values());
-        let mut found =
-            parallel::map(&users, LOOKUPS, |(one, packages)| search.remarks(one, packages)).concat();
-        found.sort_by(|a, b| a.0.cmp(&b.0));
-        self.remarks.extend(found);
+        let found = parallel::map(&users, LOOKUPS, |(one, packages)| search.run(one, packages));
+        for Found { remarks, unread } in found {
+            self.remarks.extend(remarks);
+            self.unread.extend(unread);
+        }
+        self.remarks.sort_by(|a, b| a.0.cmp(&b.0));
     }
 
     /// The last line. `outcome` says what became of the proposals.
@@ -316,7 +331,7 @@ impl Survey {
     }
 }
 
-fn abridged(mut items: Vec<String>, shown: usize) -> String {
+pub fn abridged(mut items: Vec<String>, shown: usize) -> String {
     if items.len() > shown {
         let more = items.split_off(shown).len();
         items.push(format!("and {more} more"));

@@ -3,6 +3,7 @@
 //! A stable Debian often has a patch before upstream has a release, and its version is usually older than ours. Whether
 //! the patch is right for another release takes a person to judge, so these are remarks and not proposals.
 
+use super::settled::Settled;
 use super::upstream::{Origin, Upstream};
 use super::{Proposal, cves, debian, patches};
 use crate::Packager;
@@ -24,6 +25,7 @@ pub(super) struct Search<'a> {
     /// Downloads Debian's packaging.
     pub current: &'a Packager<'a>,
     pub index: &'a SourceIndex,
+    pub settled: &'a Settled,
     pub proposals: &'a [Proposal],
 }
 
@@ -34,48 +36,61 @@ struct Candidate<'a> {
     patches: Vec<&'a str>,
 }
 
+#[derive(Default)]
+pub(super) struct Found {
+    pub remarks: Vec<(Name, String)>,
+    /// The revisions that do not download.
+    pub unread: Vec<(Name, String)>,
+}
+
+/// What a package patches or declines, or a proposal names.
+struct Handled {
+    cves: BTreeSet<String>,
+    patches: Vec<String>,
+}
+
 impl Search<'_> {
-    /// The remarks for each of the packages that share a source, which can take a minute to read.
-    pub fn remarks(&self, upstream: &Upstream, packages: &[&Package]) -> Vec<(Name, String)> {
+    /// Searches once for all packages that share a source, which can take a minute to read.
+    pub fn run(&self, upstream: &Upstream, packages: &[&Package]) -> Found {
+        let (mut found, mut read) = (Found::default(), Vec::new());
         if upstream.origin != Origin::Debian || upstream.is_only_patches() {
-            return Vec::new();
+            return found;
         }
-        let (mut read, mut problems) = (Vec::new(), Vec::new());
         for upload in self.uploads(upstream) {
             match patches::download(self.current, upload) {
                 Some(fixes) => read.push((upload, fixes)),
                 None if is_stable(upload) && upload.release() != upstream.version => {
-                    problems.push(format!(
-                        "Debian's {} {} could not be read",
-                        upload.name,
-                        upload.revision()
-                    ));
+                    found.unread.push((packages[0].name.clone(), upload.revision().to_owned()));
                 }
                 None => {}
             }
         }
-        let handled = Vec::from_iter(packages.iter().map(|package| self.handled(package, upstream)));
         let mut candidates = Vec::new();
         for (upload, fixes) in &read {
             let all = fixes.patches_by_cve().into_iter();
-            let open = all.filter(|(cve, _)| handled.iter().any(|cves| !cves.contains(cve)));
-            candidates.extend(open.map(|(cve, patches)| Candidate { cve, upload, patches }));
+            candidates.extend(all.map(|(cve, patches)| Candidate { cve, upload, patches }));
         }
+        let mut handled = Vec::from_iter(packages.iter().map(|package| self.handled(package, upstream)));
+        for Handled { cves, patches } in &mut handled {
+            let taken = candidates.iter().filter(|one| fit::is_within(&one.patches, patches));
+            cves.extend(taken.map(|one| one.cve.clone()));
+        }
+        candidates.retain(|one| handled.iter().any(|handled| !handled.cves.contains(&one.cve)));
         let not_newer =
             read.iter().filter(|(upload, _)| compare(upload.release(), &upstream.version).is_le());
         let released = not_newer.flat_map(|(_, fixes)| fixes.fixed_upstream()).collect();
-        let missing = self.missing(upstream, &candidates, released).unwrap_or_else(|why| {
-            problems.push(format!("Debian's patches for CVEs were not tried: {}", why.line()));
-            BTreeMap::new()
-        });
-        let mut remarks = Vec::new();
+        let missing = self.missing(upstream, &candidates, released);
         for (package, handled) in packages.iter().zip(handled) {
-            let mut missing = missing.clone();
-            missing.retain(|cve, _| !handled.contains(*cve));
-            let texts = describe(&missing, upstream).into_iter().chain(problems.iter().cloned());
-            remarks.extend(texts.map(|text| (package.name.clone(), text)));
+            let texts = match missing.clone() {
+                Ok(mut missing) => {
+                    missing.retain(|cve, _| !handled.cves.contains(*cve));
+                    describe(&missing, upstream)
+                }
+                Err(why) => vec![format!("Debian's patches for CVEs were not tried: {}", why.line())],
+            };
+            found.remarks.extend(texts.into_iter().map(|text| (package.name.clone(), text)));
         }
-        remarks
+        found
     }
 
     /// The newest upload of each release for each Debian, under any of the project's names.
@@ -92,13 +107,14 @@ impl Search<'_> {
         uploads
     }
 
-    /// The CVEs that the package patches or declines, and those that a proposal names.
-    fn handled(&self, package: &Package, upstream: &Upstream) -> BTreeSet<String> {
-        let definition = &package.recipe.text;
-        let mut cves = BTreeSet::from_iter(cve_numbers(definition));
+    fn handled(&self, package: &Package, upstream: &Upstream) -> Handled {
+        let definition = &self.settled.definition(package);
+        let (mut cves, mut patches) = (BTreeSet::from_iter(cve_numbers(definition)), Vec::new());
         for file in package.files.iter().filter(|file| file.path.starts_with("patches/")) {
             let text = fs::read(package.dir.join(&file.path)).unwrap_or_default();
-            cves.extend([&file.path, &*String::from_utf8_lossy(&text)].into_iter().flat_map(cve_numbers));
+            let text = String::from_utf8_lossy(&text).into_owned();
+            cves.extend([cve_numbers(&file.path), cve_numbers(&text)].concat());
+            patches.push(text);
         }
         for (checksum, source) in &package.needs.sources {
             if source.url.file_name().starts_with(&format!("{}_", upstream.name))
@@ -107,11 +123,12 @@ impl Search<'_> {
                 && let Ok(Some(fixes)) = Fixes::read(file)
             {
                 cves.extend(fixes.applied(definition));
+                patches.extend(fixes.taken_texts(definition));
             }
         }
         let proposed = self.proposals.iter().filter(|proposal| proposal.package == package.name);
         cves.extend(proposed.flat_map(|proposal| &proposal.patches).flat_map(|patches| patches.cves.clone()));
-        cves
+        Handled { cves, patches }
     }
 
     /// For each CVE that the source lacks a fix for, the upload whose patches fit best. `released` are the CVEs that

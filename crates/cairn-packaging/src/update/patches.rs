@@ -83,12 +83,7 @@ fn pattern(name: &str) -> Option<String> {
 impl Patches {
     /// Why the upload counts as a fix.
     pub fn remark(&self) -> String {
-        let revision = self.upload.revision();
-        if self.cves.is_empty() {
-            format!("Debian's changes in {revision} could not be read, so they count as a fix")
-        } else {
-            format!("Debian's {revision} fixes {}", self.cves.join(", "))
-        }
+        format!("Debian's {} fixes {}", self.upload.revision(), self.cves.join(", "))
     }
 
     /// The definition with the lines that download the patches and apply them to `source`.

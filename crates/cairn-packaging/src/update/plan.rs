@@ -30,15 +30,11 @@ pub struct Plan {
     /// The proposal's own package first. Empty if an earlier update has done the same.
     pub edits: Vec<Edit>,
     pub remarks: Vec<String>,
+    /// In a list of updates: an index names this fix, but the mirror lacks its files.
+    pub is_missing: bool,
     /// New contents, by path in the tree.
     pub(crate) files: BTreeMap<String, String>,
     pub(crate) replacements: Vec<Replacement>,
-}
-
-impl Plan {
-    pub(super) fn remark(text: String) -> Plan {
-        Plan { remarks: vec![text], ..Plan::default() }
-    }
 }
 
 /// The change to one definition.

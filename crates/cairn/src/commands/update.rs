@@ -10,11 +10,12 @@ use cairn_core::text::visible_line;
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::provenance::record;
 use cairn_packaging::update::apply::{Mode, Updater};
-use cairn_packaging::update::check::{self, Options, Survey};
+use cairn_packaging::update::check::{self, Options, Survey, abridged};
 use cairn_packaging::update::commit::{Builder, require_clean};
 use cairn_packaging::update::edit::{Change, changes};
 use cairn_packaging::update::plan::Edit;
 use cairn_packaging::update::relock;
+use cairn_packaging::update::settled::Settled;
 use cairn_packaging::{Packager, mirror_table};
 use cairn_workspace::BuildOptions;
 use cairn_workspace::Workspace;
@@ -54,8 +55,8 @@ fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) 
     let packager = Packager::of(workspace)?;
     let packages = Vec::from_iter(names.iter().filter_map(|name| packager.tree.packages.get(name)));
     let branches = &Branches::load(packager.root)?;
-    let options =
-        Options { branches, now: now()?, only_fixes: args.fixes, named: !args.packages.names.is_empty() };
+    let (settled, named) = (&Settled::read(packager.root)?, !args.packages.names.is_empty());
+    let options = Options { branches, settled, now: now()?, only_fixes: args.fixes, named };
     let watch = |engine: &mut Engine| workspace.watch(engine);
     let mode = if args.commit {
         require_clean(workspace.root()?)?;
@@ -73,6 +74,13 @@ fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) 
     };
     let engine = &|| workspace.engine(&BuildOptions::ONLINE);
     let (done, failed) = carry_out(&Updater { packager, branches, mode: &mode, engine }, &survey, output)?;
+    for (name, why) in &survey.unchecked {
+        // The daily list of fixes only counts the packages that no run can check.
+        if args.fixes && !named && !why.is_temporary() && !output.json {
+            continue;
+        }
+        remark("unchecked", name, &format!("not checked: {} ({})", why.reason, why.detail), output);
+    }
     let outcome = format!(
         "{}{}",
         count(done, "update"),
@@ -83,7 +91,7 @@ fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) 
     if let Some(failure) = survey.failure {
         return Err(failure.hint(summary));
     }
-    if failed > 0 && (args.commit || args.to.is_some()) {
+    if failed > 0 && (args.write || args.commit || args.to.is_some()) {
         return Err(Failure::failed(summary));
     }
     output.note(&summary);
@@ -93,7 +101,12 @@ fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) 
 /// Prints all results. Returns the numbers of changed definitions and of failures.
 fn carry_out(updater: &Updater<'_>, survey: &Survey, output: Output) -> Result<(usize, usize)> {
     let (mut shown, mut failed) = (BTreeSet::new(), 0);
+    let (mut missing, mut unread) = (Vec::new(), survey.unread.clone());
     updater.apply(&survey.proposals, &mut |proposal, result| match result {
+        Ok(_) if proposal.is_unread() => {
+            unread.push((proposal.package.clone(), proposal.version().to_owned()))
+        }
+        Ok(plan) if plan.is_missing => missing.extend(plan.edits.into_iter().take(1)),
         Ok(plan) => {
             for edit in plan.edits.iter().filter(|edit| shown.insert((edit.package.clone(), edit.to.clone())))
             {
@@ -113,9 +126,7 @@ fn carry_out(updater: &Updater<'_>, survey: &Survey, output: Output) -> Result<(
         }
     })?;
     survey.remarks.iter().for_each(|(name, text)| remark("remark", name, text, output));
-    for (name, why) in &survey.unchecked {
-        remark("unchecked", name, &format!("not checked: {} ({})", why.reason, why.detail), output);
-    }
+    show_missing(missing, unread, output);
     output.note(match updater.mode {
         _ if shown.is_empty() => "",
         Mode::Show => {
@@ -125,6 +136,35 @@ fn carry_out(updater: &Updater<'_>, survey: &Survey, output: Output) -> Result<(
         Mode::Commit(_) => "Next: git log, then cairn lint",
     });
     Ok((shown.len(), failed))
+}
+
+/// All that does not download takes one line, because nobody can act on it.
+fn show_missing(fixes: Vec<Edit>, mut unread: Vec<(Name, String)>, output: Output) {
+    unread.sort();
+    if output.json {
+        for Edit { package, from, to, .. } in &fixes {
+            print_json(&Value::of(
+                &json!({"event": "missing", "package": package, "from": from, "version": to}),
+            ));
+        }
+        for (package, revision) in &unread {
+            print_json(&Value::of(&json!({"event": "unread", "package": package, "version": revision})));
+        }
+        return;
+    }
+    let mut parts = Vec::new();
+    if !fixes.is_empty() {
+        let fixes =
+            Vec::from_iter(fixes.iter().map(|edit| format!("{} {} → {}", edit.package, edit.from, edit.to)));
+        parts.push(format!("{} (fixes)", fixes.join(", ")));
+    }
+    if !unread.is_empty() {
+        let revisions = Vec::from_iter(unread.iter().map(|(name, revision)| format!("{name} {revision}")));
+        parts.push(format!("Debian's changes to {}", abridged(revisions, 4)));
+    }
+    if !parts.is_empty() {
+        println!("{}: not on the mirror", visible_line(parts.join("; ")));
+    }
 }
 
 fn complete_records(

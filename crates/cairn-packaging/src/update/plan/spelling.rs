@@ -12,11 +12,11 @@ pub fn values(upstream: &Upstream, release: &Release, spelled: Pair) -> Vec<Pair
     if let Some((old, upload)) = upstream.revision.as_ref().zip(release.debian.as_ref()) {
         values.push((old.clone(), upload.revision().to_owned()));
     }
+    let (old, new) = (upstream.version.as_str(), release.version.as_str());
     // Some sites have a directory for each branch.
-    let directory = |version| format!("{}/", branch(version));
-    values.extend(
-        release.debian.is_some().then(|| (directory(&upstream.version), directory(&release.version))),
-    );
+    values.push((format!("{}/", branch(old)), format!("{}/", branch(new))));
+    // Tags such as R_2_9_0 and release-78-1 have other separators.
+    values.extend(["_", "-"].map(|separator| (old.replace('.', separator), new.replace('.', separator))));
     values
 }
 
