@@ -45,7 +45,6 @@ names_a_guarantee() {
 suites_named() {
     local word=${1#tests/} suite below=()
     word=${word%/}
-    [ "$word" != packages/tooling ] || word=tooling
     for suite in $(all_suites); do
         if [[ $word == --* ]]; then
             if grep -qxF -- "${word#--}" <<<"$(sets_of "$suite")"; then below+=("$suite"); fi

@@ -16,9 +16,6 @@ use std::path::Path;
 /// Packages that are ready to run: a short name means one of them first.
 const READY: &str = "pallet";
 
-/// Released before they had a pallet, so scripts expect their short names to mean `user/NAME`.
-const OLDER_THAN_PALLET: [&str; 2] = ["caddy", "haproxy"];
-
 /// Lists of sources, named after their program: a short name means one of them last.
 const SOURCES: [&str; 2] = ["crates", "modules"];
 
@@ -242,8 +239,7 @@ pub fn among_published(address: &str, images: &BTreeMap<Name, (Digest, String)>,
 }
 
 fn by_own_name<'a>(all: impl Iterator<Item = &'a Name> + Clone, text: &str) -> Result<Option<Name>> {
-    let group = if OLDER_THAN_PALLET.contains(&text) { "user" } else { READY };
-    let readings = [text.parse(), Name::from_flat(text), format!("{group}/{text}").parse()];
+    let readings = [text.parse(), Name::from_flat(text), format!("{READY}/{text}").parse()];
     if let Some(name) = readings.into_iter().flatten().find(|name| all.clone().any(|known| known == name)) {
         return Ok(Some(name));
     }
@@ -339,9 +335,9 @@ mod tests {
     }
 
     #[test]
-    fn a_new_pallet_does_not_take_a_released_short_name() {
+    fn a_short_name_means_the_pallet_before_the_program() {
         let tree = tree(&["pallet/haproxy", "user/haproxy"]);
-        assert_eq!(find(&tree, "haproxy").expect("the program").as_str(), "user/haproxy");
+        assert_eq!(find(&tree, "haproxy").expect("the pallet").as_str(), "pallet/haproxy");
     }
 
     #[test]

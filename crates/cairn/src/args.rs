@@ -12,6 +12,7 @@ pub use people::*;
 pub use tree::*;
 
 use cairn_core::platform::Platform;
+use clap::error::{ContextKind, ContextValue};
 use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
@@ -46,7 +47,7 @@ const GROUPS: [(&str, &str); 5] = [
 impl Cli {
     /// Reads the command line.
     pub fn read() -> Result<Cli, clap::Error> {
-        Cli::from_arg_matches(&Cli::grouped().try_get_matches()?)
+        Cli::from_arg_matches(&Cli::grouped().try_get_matches().map_err(explain_unknown_command)?)
     }
 
     /// The command line with its commands in groups: clap knows only one list.
@@ -67,6 +68,22 @@ impl Cli {
             format!("{{about}}\n\n{{usage-heading}} {{usage}}\n\n{text}Options:\n{{options}}{{after-help}}");
         command.help_template(template)
     }
+}
+
+/// Commands that people know from other tools, and what to type instead.
+const FOREIGN: [(&str, &str); 3] = [
+    ("ls search images", "to list or search the packages: cairn list [WORD]"),
+    ("info inspect", "to describe a package: cairn show NAME"),
+    ("run exec", "cairn runs no containers; cairn show NAME says how to run an image"),
+];
+
+fn explain_unknown_command(mut error: clap::Error) -> clap::Error {
+    let given = error.get(ContextKind::InvalidSubcommand).map(ToString::to_string).unwrap_or_default();
+    if let Some((_, tip)) = FOREIGN.iter().find(|(names, _)| names.split(' ').any(|name| name == given)) {
+        error.remove(ContextKind::SuggestedSubcommand);
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(vec![(*tip).into()]));
+    }
+    error
 }
 
 /// Options that every command takes.
@@ -116,10 +133,8 @@ pub enum Command {
     /// Write an image to a file for docker, podman and skopeo
     Export(Export),
     /// List packages, or search them
-    #[command(aliases = ["ls", "search", "images"])]
     List(List),
     /// Describe a package: version, size, build time, how to run it
-    #[command(alias = "info")]
     #[command(after_help = "Example:
   cairn show python")]
     Show(Name),

@@ -275,7 +275,7 @@ class Images(ApplicationTest):
                 "build", option, "core/top", status=status, CAIRN_IMAGES="layout"
             )
 
-    def test_the_former_name_of_rusts_starting_compiler_still_replaces_it(self) -> None:
+    def test_a_package_or_an_image_can_replace_a_starting_compiler(self) -> None:
         for name in "rust", "rust-debian":
             self.write(f"packages/bootstrap/{name}/Containerfile", "FROM scratch\nCOPY result /\n")
             self.write(f"packages/bootstrap/{name}/result", "1").chmod(0o644)
@@ -284,7 +284,7 @@ class Images(ApplicationTest):
         self.cairn("build", "--build-context=bootstrap/rust=bootstrap/rust-debian", "core/top")
         for result, status in ("1", 0), ("2", 3):
             image = self.image(layer(f"result={result}"))
-            option = f"--build-context=bootstrap/rust-debian=localhost/a/b@{image['digest']}"
+            option = f"--build-context=bootstrap/rust=localhost/a/b@{image['digest']}"
             self.cairn("build", option, "core/top", status=status, CAIRN_IMAGES="layout")
 
     def test_lint_accepts_two_images_with_the_same_library_under_a_link_and_as_a_file(

@@ -11,18 +11,8 @@ const TRY: &str = "<Try here what people want it for.>";
 
 /// The line of a text that is still as `cairn new` wrote it, counted from 1.
 pub fn untouched(text: &str) -> Option<usize> {
-    // The last two are what released versions wrote.
-    let marks = [
-        ABOUT,
-        TRY,
-        "what it is, and who needs it, belongs here.",
-        "Better: let it do what people want it for.",
-    ];
-    let comments = text.lines().zip(1..).filter(|(line, _)| line.starts_with('#'));
-    comments
-        .into_iter()
-        .find(|(line, _)| marks.iter().any(|mark| line.contains(mark)))
-        .map(|(_, number)| number)
+    let is_untouched = |line: &str| line.starts_with('#') && (line.contains(ABOUT) || line.contains(TRY));
+    text.lines().position(is_untouched).map(|index| index + 1)
 }
 
 /// What every build begins with: compiler, shell, user, flags.

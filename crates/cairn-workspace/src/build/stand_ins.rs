@@ -57,19 +57,11 @@ impl Workspace {
         let Some((name, other)) = given.split_once('=') else {
             return Err(expected("NAME=OTHER, two packages").suggest("list    # every package"));
         };
-        let name = current_name(tree, self.lookup_in(tree).find(name)?);
+        let name = self.lookup_in(tree).find(name)?;
         let other = match self.context_image(other)? {
             Some(image) => tree.add_image(&name, &image).map_err(|why| expected(&why))?,
             None => self.lookup_in(tree).find(other)?,
         };
         Ok((name, other))
     }
-}
-
-/// Scripts for released trees replace `bootstrap/rust-debian` to start Rust from another compiler.
-fn current_name(tree: &Tree, name: Name) -> Name {
-    if name.as_str() != "bootstrap/rust-debian" || !tree.dependents(&name).is_empty() {
-        return name;
-    }
-    tree.packages.keys().find(|other| other.as_str() == "bootstrap/rust").cloned().unwrap_or(name)
 }
