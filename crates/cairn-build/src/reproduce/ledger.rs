@@ -1,10 +1,11 @@
 //! `reproduced.tsv`: which images have been reproduced, with which engine and on which CPU.
 //!
 //! ```text
-//! PACKAGE  TAB  sha256:IMAGE  TAB  ENGINE  TAB  CPU MODEL
+//! PACKAGE  TAB  sha256:IMAGE  TAB  ENGINE  TAB  CPU MODEL  [TAB  START]
 //! ```
 //!
-//! An arm64 image is listed as `PACKAGE-arm64`, and an emulated CPU as `qemu`.
+//! An arm64 image is listed as `PACKAGE-arm64`, and an emulated CPU as `qemu`. START is the foreign compiler that the
+//! second build began with, if it did not begin with the seed.
 //! The lines are sorted. The file is unsigned and only informs readers; no trust decision reads it.
 
 use std::collections::BTreeSet;
@@ -23,7 +24,7 @@ use crate::record::{BuildRecord, cpu_model};
 pub const FILE: &str = "reproduced.tsv";
 
 const HEADER: &str =
-    "# Written by `cairn reproduce --record`: package, image, engine of the second build, CPU.\n";
+    "# Written by `cairn reproduce --record`: package, image, engine of the second build, CPU, and any second start.\n";
 
 /// One image that a second build confirmed.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,6 +33,7 @@ pub struct Entry {
     image: Digest,
     engine: String,
     cpu: String,
+    start: Option<String>,
 }
 
 impl Entry {
@@ -43,17 +45,18 @@ impl Entry {
     pub(super) fn new(name: &Name, platform: Platform, image: Digest, engine: &str) -> Self {
         let cpu = if platform == Platform::NATIVE { cpu_model() } else { "qemu".to_owned() };
         let cpu = if cpu.is_empty() { std::env::consts::ARCH.to_owned() } else { cpu };
-        Self { package: platform.variant_of(name), image, engine: engine.to_owned(), cpu }
+        Self { package: platform.variant_of(name), image, engine: engine.to_owned(), cpu, start: None }
     }
 
     fn parse(line: &str) -> Option<Self> {
-        let fields: Vec<&str> = line.trim().split('\t').collect();
-        let [package, image, engine, cpu] = fields[..] else { return None };
+        let fields: Vec<&str> = line.trim().splitn(5, '\t').collect();
+        let [package, image, engine, cpu, ..] = fields[..] else { return None };
         Some(Self {
             package: package.parse().ok()?,
             image: image.parse().ok()?,
             engine: engine.to_owned(),
             cpu: cpu.to_owned(),
+            start: fields.get(4).map(ToString::to_string),
         })
     }
 }
@@ -76,8 +79,9 @@ pub fn add(root: &Path, new: Entry) -> io::Result<()> {
     entries.retain(|old| old.package != new.package || old.image == new.image);
     entries.insert(new);
     let mut text = HEADER.to_owned();
-    for Entry { package, image, engine, cpu } in entries {
-        text += &format!("{package}\t{image}\t{engine}\t{cpu}\n");
+    for Entry { package, image, engine, cpu, start } in entries {
+        let start = start.map(|start| format!("\t{start}")).unwrap_or_default();
+        text += &format!("{package}\t{image}\t{engine}\t{cpu}{start}\n");
     }
     let part = root.join(format!(".{FILE}.{}", std::process::id()));
     io::Write::write_all(&mut File::create_new(&part)?, text.as_bytes())?;
