@@ -14,67 +14,10 @@
 //! The store seals records with a checksum and forgets them, with the trees, if the
 //! machine went down before they were on the disk: so nothing is synced here.
 
-use cairn_core::digest::{Digest, Hasher};
-use cairn_core::platform::Platform;
+use cairn_core::digest::Digest;
+pub use cairn_core::store::Key;
 
 use crate::lineage::Lineage;
-
-/// Builds a key. Fields are written with their length, so no two different lists of
-/// fields give the same bytes.
-pub struct Key(Hasher);
-
-impl Key {
-    /// Adds nothing for amd64, whose keys are older than platforms.
-    pub fn platform(&mut self, platform: Platform) -> &mut Self {
-        if platform == Platform::Amd64 { self } else { self.text(platform.as_str()) }
-    }
-
-    /// A key of this kind; kinds never collide.
-    pub fn new(kind: &str) -> Self {
-        let mut key = Self(Hasher::new());
-        key.bytes(b"cairn key 1");
-        key.text(kind);
-        key
-    }
-
-    /// Adds a field.
-    pub fn bytes(&mut self, bytes: &[u8]) -> &mut Self {
-        self.0.update(&(bytes.len() as u64).to_le_bytes());
-        self.0.update(bytes);
-        self
-    }
-
-    /// Adds a text.
-    pub fn text(&mut self, text: &str) -> &mut Self {
-        self.bytes(text.as_bytes())
-    }
-
-    /// Adds a number.
-    pub fn number(&mut self, number: u64) -> &mut Self {
-        self.bytes(&number.to_le_bytes())
-    }
-
-    /// Adds a list: its length and its members.
-    pub fn list<T>(&mut self, items: &[T], mut add: impl FnMut(&mut Self, &T)) -> &mut Self {
-        self.number(items.len() as u64);
-        for item in items {
-            add(self, item);
-        }
-        self
-    }
-
-    /// Adds a list of digests.
-    pub fn digests(&mut self, digests: &[Digest]) -> &mut Self {
-        self.list(digests, |key, digest| {
-            key.bytes(digest.as_bytes());
-        })
-    }
-
-    /// The key.
-    pub fn finish(self) -> Digest {
-        self.0.finish().0
-    }
-}
 
 /// What a step gave.
 #[derive(Clone, Debug, PartialEq)]
@@ -87,7 +30,7 @@ pub struct Record {
     pub layer: Option<(Digest, u64)>,
     /// How long it took.
     pub seconds: f64,
-    /// Its CPU time. Older versions did not record it.
+    /// Its CPU time, if that could be measured.
     pub cpu_seconds: Option<f64>,
     pub lineage: Lineage,
 }
@@ -160,19 +103,5 @@ mod tests {
         }
         let bare = Record { layer: None, plain: true, cpu_seconds: None, lineage: Lineage::Unknown, ..whole };
         assert_eq!(Record::decode(&bare.encode()), Some(bare));
-    }
-
-    #[test]
-    fn keys_of_different_fields_differ() {
-        let key = |parts: &[&str]| {
-            let mut key = Key::new("test");
-            for part in parts {
-                key.text(part);
-            }
-            key.finish()
-        };
-        assert_ne!(key(&["ab", "c"]), key(&["a", "bc"]));
-        assert_ne!(key(&["a"]), key(&["a", ""]));
-        assert_ne!(Key::new("run").finish(), Key::new("copy").finish());
     }
 }

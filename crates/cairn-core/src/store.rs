@@ -3,6 +3,7 @@
 //! ```text
 //! $CAIRN_HOME/
 //!   mode               `root` or `user`: who made the store; the two never mix
+//!   version            the number of this layout
 //!   blobs/sha256/HEX   layers, configs, manifests
 //!   trees/HEX/         unpacked files, used as overlay lower directories
 //!   trees/HEX.owners   logical owners of what can have no extended attribute
@@ -27,13 +28,14 @@
 //! Several processes may use one store at once. [`Store::gc`] waits for all of them; a [`Removal`] spares
 //! the trees that they have claimed.
 
-mod access;
 mod blob;
 mod claims;
 mod copied;
 mod dirty;
 mod gc;
 mod hashing;
+mod identity;
+mod key;
 pub mod lock;
 mod private;
 mod references;
@@ -43,6 +45,7 @@ mod step;
 mod sum;
 mod tree;
 mod unchecked;
+mod upgrade;
 pub(crate) mod users;
 mod verify;
 
@@ -56,6 +59,7 @@ use crate::tar;
 pub use blob::BlobWriter;
 pub use claims::{Claim, Removal};
 pub use gc::{Freed, GcRoots};
+pub use key::Key;
 pub use lock::{Guard, Lock};
 pub use references::mentioned;
 pub use remove::remove_all;
@@ -79,6 +83,10 @@ pub enum Error {
     Mode { path: PathBuf, found: String, wanted: &'static str },
     #[error("{path} belongs to {}, not to you", private::user(*owner), path = path.display())]
     Owner { path: PathBuf, owner: u32 },
+    #[error("{path} was written by a newer cairn", path = path.display())]
+    Newer { path: PathBuf },
+    #[error("{path} must be upgraded, but an older cairn is using it; wait until that has ended", path = path.display())]
+    Older { path: PathBuf },
     #[error("{path}: malformed record of owners", path = path.display())]
     Owners { path: PathBuf },
     #[error("layer {digest}: {source}")]
@@ -92,6 +100,9 @@ impl Error {
     pub fn hint(&self) -> Option<String> {
         if let Error::Io { action: "make", .. } = self {
             return Some("export CAIRN_HOME=DIR    # a directory that you can write to".to_owned());
+        }
+        if let Error::Newer { .. } | Error::Older { .. } = self {
+            return Some("export CAIRN_HOME=DIR    # to use another store meanwhile".to_owned());
         }
         let (Error::Owner { path, .. } | Error::Mode { path, .. }) = self else { return None };
         let root = rustix::process::geteuid().is_root();
@@ -132,6 +143,7 @@ impl Store {
         let root = rustix::process::geteuid().is_root();
         check_mode(home, root)?;
         if writable {
+            upgrade::upgrade(home)?;
             dirty::recover(home)?;
             copied::detect(home)?;
         }

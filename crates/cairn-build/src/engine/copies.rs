@@ -73,24 +73,13 @@ impl Build<'_> {
         };
         let from = self.view_of(from.as_ref())?;
         let nothing = self.package.engine.trees.nothing();
-        let key = self.key_of_copy(at, op.unpack, key.finish())?;
+        let key = finish(key, at, op.unpack);
         self.produce(at, key, files, |build, root| {
             let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
             copy.run(&from, &mut upper)?;
             build.origins = upper.take_origins();
             Ok(Made::by_copying(upper.finish()?))
         })
-    }
-
-    /// The key of a copy whose key for cairn b4c3384 was `old`. That version gave the files of archives
-    /// another time, and left other files out of a layer above others.
-    fn key_of_copy(&self, at: CurrentStep<'_>, unpack: bool, old: Digest) -> Result<Digest, Cause> {
-        if at.output != Output::Layer && !unpack || self.is_proven(&old)? {
-            return Ok(old);
-        }
-        let mut key = Key::new("copy 2");
-        key.bytes(old.as_bytes());
-        Ok(key.finish())
     }
 
     /// Which trees of `from` (or the context) have files whose time is not the same for everybody:
@@ -160,7 +149,7 @@ impl Build<'_> {
         let copy =
             Copy { owner, mode: op.chmod.as_ref(), ..Copy::plain(op.source.to_string(), &[], &op.dest) };
         let nothing = self.package.engine.trees.nothing();
-        let key = self.key_of_copy(at, op.unpack, key.finish())?;
+        let key = finish(key, at, op.unpack);
         self.produce(at, key, files, |build, root| {
             let mut file = fs::File::open(build.fetch(op)?)?;
             let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
@@ -209,6 +198,16 @@ impl Build<'_> {
             Ok(Made::by_copying(upper.finish()?))
         })
     }
+}
+
+/// Copies that unpack, or that make a layer above others, have keys of a second kind.
+fn finish(key: Key, at: CurrentStep<'_>, unpack: bool) -> Digest {
+    if at.output != Output::Layer && !unpack {
+        return key.finish();
+    }
+    let mut second = Key::new("copy 2");
+    second.bytes(key.finish().as_bytes());
+    second.finish()
 }
 
 fn add_attributes(key: &mut Key, owner: Option<Owner>, mode: Option<&plan::Mode>) {

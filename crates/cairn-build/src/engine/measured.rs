@@ -21,7 +21,7 @@ pub struct StepTime {
     pub step: progress::Step,
     /// Where it stands, as `path:line`.
     pub place: String,
-    /// Wall time, 0 if there was nothing to execute; `None` if it has not run here.
+    /// Wall time, 0 if there was nothing to execute; `None` if it is not known.
     pub seconds: Option<f64>,
     /// CPU time, which other load on the machine does not inflate; `None` if it was not measured.
     pub cpu_seconds: Option<f64>,
@@ -30,6 +30,11 @@ pub struct StepTime {
 }
 
 impl StepTime {
+    /// Whether it has run here.
+    pub fn has_run(&self) -> bool {
+        self.cached || self.seconds.is_some()
+    }
+
     /// How long steps took in sum.
     pub fn sum(steps: &[Self]) -> f64 {
         steps.iter().filter_map(|step| step.seconds).fold(0.0, |a, b| a + b)

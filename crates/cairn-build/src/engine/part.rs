@@ -91,9 +91,11 @@ impl Engine {
         let plan = package.plan(stage)?;
         let mut build = Build::new(&package, &plan, is_image(&package, &plan));
         build.look = true;
+        let is_whole = stage.is_none();
         let stage = build.stage_name(plan.stages.len() - 1);
         let part = |steps| Part { name: name.clone(), stage, steps, seconds: 0.0 };
-        if package.finished()?.is_some()
+        let finished = package.finished()?;
+        if finished.is_some()
             && let Some(steps) = package.recall_times(build.take_times())
         {
             return Ok(part(steps));
@@ -103,7 +105,12 @@ impl Engine {
             Some(Err(Error::Step(failure))) if matches!(failure.cause, Cause::NotRun) => {}
             Some(Err(error)) => return Err(error),
         }
-        Ok(part(build.take_times()))
+        let mut steps = build.take_times();
+        if is_whole && finished.is_some_and(|built| built.record.origin.is_local()) {
+            // All of them have run, even if their times are gone.
+            steps.iter_mut().for_each(|step| step.cached = true);
+        }
+        Ok(part(steps))
     }
 
     /// What the store has of the steps of an unfinished package: the next build goes on

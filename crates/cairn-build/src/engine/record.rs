@@ -26,7 +26,7 @@ pub enum Origin {
     Built,
     /// It was pulled, or taken from a mirror, and was trusted then.
     Pulled,
-    /// It was pulled without being trusted, or by a version of cairn that did not record which.
+    /// It was pulled without being trusted.
     Unvouched,
     /// Another machine built it.
     Remote,
@@ -149,13 +149,12 @@ impl BuildRecord {
 
     /// The image of the twins that any of its steps ran with.
     pub fn twins(&self) -> Option<Digest> {
-        let Lineage::Made { twins, .. } = self.lineage()? else { return None };
+        let Lineage::Made { twins, .. } = self.lineage() else { return None };
         twins
     }
 
-    /// `None` in a record of an earlier release.
-    pub(crate) fn lineage(&self) -> Option<Lineage> {
-        self.fact(lineage::FACT).map(Lineage::parse)
+    pub(crate) fn lineage(&self) -> Lineage {
+        self.fact(lineage::FACT).map_or(Lineage::Unknown, Lineage::parse)
     }
 
     fn fact(&self, name: &str) -> Option<&str> {
@@ -208,12 +207,7 @@ impl BuildRecord {
             layers: layers.iter().map(|l| l.as_str()?.parse().ok()).collect::<Option<_>>()?,
             platform: text("platform")?.to_owned(),
             engine: text("engine")?.to_owned(),
-            origin: match text("origin")? {
-                // Released versions have one word for all that was built elsewhere.
-                "imported" if text("engine")? == "remote" => Origin::Remote,
-                "imported" => Origin::Unvouched,
-                name => Origin::ALL.into_iter().find(|origin| origin.name() == name)?,
-            },
+            origin: Origin::ALL.into_iter().find(|origin| text("origin") == Some(origin.name()))?,
             finished: number("finished")?,
             milliseconds: number("milliseconds")?,
             cpu_milliseconds: number("cpuMilliseconds"),

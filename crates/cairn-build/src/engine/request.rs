@@ -131,15 +131,6 @@ impl RunRequest {
         key.list(&self.groups, |key, group| {
             key.number((*group).into());
         });
-        self.finish(key)
-    }
-
-    /// Its key in stores of the first release, whose sandbox showed a command other things.
-    pub fn legacy_key(&self) -> Digest {
-        self.finish(Key::new("run 1"))
-    }
-
-    fn finish(&self, mut key: Key) -> Digest {
         key.digests(&self.chain.ids())
             .list(&self.argv, |key, word| {
                 key.text(word);

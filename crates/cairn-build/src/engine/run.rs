@@ -66,11 +66,7 @@ impl Build<'_> {
         files: &mut Files,
     ) -> Result<(), Cause> {
         let request = self.request(at, op, files)?;
-        let old = request.legacy_key();
-        // The first release's sandbox showed a command other things, so its results are kept only if they gave the
-        // recorded image. That spares an upgraded store hours of bootstrap.
-        let key = if self.is_proven(&old)? { old } else { request.key() };
-        let (key, caches) = self.kept_caches(op, key)?;
+        let (key, caches) = self.kept_caches(op, request.key())?;
         let below = self.package.engine.trees.view(&request.chain)?;
         self.produce(at, key, files, |build, root| build.execute(at, &request, &caches, &below, root))
     }

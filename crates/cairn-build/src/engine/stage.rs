@@ -14,8 +14,8 @@
 
 use std::fs;
 use std::path::Path;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, PoisonError};
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use cairn_core::digest::Digest;
@@ -400,18 +400,6 @@ impl<'a> Build<'a> {
         let mut flat = Chain::default();
         flat.push(Tree { id, plain: true });
         Ok(flat)
-    }
-
-    /// Whether an older cairn has a result under `key`, and the image that came out is the recorded one.
-    pub(super) fn is_proven(&self, key: &Digest) -> Result<bool, Cause> {
-        let engine = self.package.engine;
-        if engine.store.get_step(key)?.is_none() {
-            return Ok(false);
-        }
-        let built = self.package.finished().ok().flatten();
-        let digests = engine.digests.lock().unwrap_or_else(PoisonError::into_inner);
-        let recorded = digests.get(self.package.name).map(|entry| entry.image);
-        Ok(built.is_some_and(|built| Some(built.record.image) == recorded))
     }
 
     /// Takes the result of `key` from the store, or makes it: `make` fills an empty

@@ -27,9 +27,9 @@ pub(super) fn detect(home: &Path) -> Result<()> {
     if rustix::fs::access(&marker, rustix::fs::Access::WRITE_OK) == Err(Errno::ROFS) {
         return Ok(());
     }
-    // Another process is either doing the same, or is an older cairn that needs its trees.
+    // Another process is doing the same, or has done it.
     let Some(_alone) = lock::alone(&home.join("locks/store"))? else { return Ok(()) };
-    unchecked::copied_trees(home)?;
+    unchecked::mark_all(home, unchecked::Kind::Tree)?;
     // If this fails, the next process checks the trees again.
     let _ = setxattr(&marker, ATTRIBUTE, inode.as_bytes(), XattrFlags::empty());
     Ok(())

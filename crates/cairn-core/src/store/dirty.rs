@@ -87,7 +87,8 @@ pub(super) fn recover(home: &Path) -> Result<()> {
     if stale.is_empty() {
         return Ok(());
     }
-    unchecked::everything(home)?;
+    unchecked::mark_all(home, unchecked::Kind::Blob)?;
+    unchecked::mark_all(home, unchecked::Kind::Tree)?;
     let tmp = home.join("tmp");
     super::tree::remove(&tmp)?;
     fs::create_dir(&tmp).map_err(at("make", &tmp))?;

@@ -7,14 +7,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::io::Read;
 use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use rustix::fs::{Mode, OFlags};
-
-use super::references::{MAX_REFERRER, mentioned, named_by, read_short};
+use super::references::{mentioned, named_by, read_short};
 use crate::digest::Digest;
 use crate::report::Report;
 
@@ -63,13 +60,7 @@ impl Store {
     /// The key and value of every step record. Listing them does not count as using them.
     pub fn records(&self) -> Result<Vec<(Digest, Vec<u8>)>> {
         let steps = self.home.join("steps");
-        let read = |key: Digest| {
-            let mut bytes = Vec::new();
-            let flags = OFlags::RDONLY | OFlags::CLOEXEC | OFlags::NOATIME;
-            let file = rustix::fs::open(steps.join(key.hex()), flags, Mode::empty()).ok()?;
-            fs::File::from(file).take(MAX_REFERRER).read_to_end(&mut bytes).ok()?;
-            Some((key, step::unseal(&bytes)?.to_vec()))
-        };
+        let read = |key: Digest| Some((key, step::peek(&steps.join(key.hex()))?));
         Ok(used_since(&steps, UNIX_EPOCH)?.into_iter().filter_map(read).collect())
     }
 

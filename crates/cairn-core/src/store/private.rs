@@ -10,14 +10,14 @@ use std::io::{self, ErrorKind};
 use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt, chown};
 use std::path::Path;
 
-use super::access::is_ours;
 use rustix::io::Errno;
 use rustix::process::{getegid, geteuid};
 
-use super::{DIRS, Error, Result, at, lock, unchecked};
+use super::{DIRS, Error, Result, at, unchecked};
 
-/// What else is in a store of b4c3384, and what every ext4 volume has.
-const OTHERS: [&str; 5] = ["mode", "stat", "trust.json", "unchecked", "lost+found"];
+/// What else a store may have, and what every ext4 volume has.
+const OTHERS: [&str; 8] =
+    ["mode", "version", "claims", "users", "stat", "trust.json", "unchecked", "lost+found"];
 
 const LISTS: [&str; 2] = ["system.posix_acl_default", "system.posix_acl_access"];
 
@@ -31,9 +31,12 @@ pub(super) fn claim(home: &Path) -> Result<bool> {
     }
     // Somebody may keep a store in a directory like /tmp: then only what is in it is closed.
     let mut writable = directory(home, is_dedicated(home))?;
-    // If an older cairn is at work there, it is the next one's turn: it needs its trees.
-    let busy = writable && !doubt_open_trees(home)?;
-    for dir in DIRS.into_iter().filter(|dir| !(busy && *dir == "trees")) {
+    let is_open = |meta: Metadata| is_ours(&meta) && meta.mode() & 0o077 != 0;
+    if writable && fs::metadata(home.join("trees")).is_ok_and(is_open) {
+        // Others could reach the trees until now.
+        unchecked::mark_all(home, unchecked::Kind::Tree)?;
+    }
+    for dir in DIRS {
         for (end, _) in dir.match_indices('/') {
             writable &= directory(&home.join(&dir[..end]), true)?;
         }
@@ -42,20 +45,8 @@ pub(super) fn claim(home: &Path) -> Result<bool> {
     Ok(writable)
 }
 
-/// Trees that others could reach until now (b4c3384 left them open) are checked before
-/// they are used. False if another process uses the store.
-fn doubt_open_trees(home: &Path) -> Result<bool> {
-    let trees = home.join("trees");
-    let open = || fs::metadata(&trees).is_ok_and(|meta| is_ours(&meta) && meta.mode() & 0o077 != 0);
-    if !open() {
-        return Ok(true);
-    }
-    let Some(_alone) = lock::alone(&home.join("locks/store"))? else { return Ok(false) };
-    if open() {
-        unchecked::open_trees(home)?;
-        close(&trees, false).map_err(at("close to others", &trees))?;
-    }
-    Ok(true)
+fn is_ours(meta: &Metadata) -> bool {
+    meta.uid() == geteuid().as_raw()
 }
 
 /// Makes one directory, or checks it and, if it is `only` the store's, closes it.

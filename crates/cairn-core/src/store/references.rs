@@ -7,7 +7,7 @@ use super::step;
 use crate::digest::Digest;
 
 /// Documents that refer to something are no longer than this.
-pub(super) const MAX_REFERRER: u64 = 4 * 1024 * 1024;
+const MAX_REFERRER: u64 = 4 * 1024 * 1024;
 
 /// The digests that the step record at `path` names.
 pub(super) fn named_by(path: &Path) -> Vec<Digest> {

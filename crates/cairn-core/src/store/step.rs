@@ -1,9 +1,12 @@
 //! Records of steps that have been done: `steps/KEY` holds a checksum and the value.
 
 use std::fs::{self, File, FileTimes};
-use std::io;
+use std::io::{self, Read};
+use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use std::time::{Duration, SystemTime};
+
+use rustix::fs::OFlags;
 
 use crate::digest::Digest;
 
@@ -29,8 +32,7 @@ impl Store {
     /// Stores `value` under `key`, replacing what was there.
     pub fn put_step(&self, key: &Digest, value: &[u8]) -> Result<()> {
         self.dirty.set()?;
-        let sealed = [HEAD, &Digest::of(value).hex(), "\n"].concat().into_bytes();
-        self.write_whole(&self.home.join("steps").join(key.hex()), &[sealed.as_slice(), value].concat())
+        self.write_whole(&self.home.join("steps").join(key.hex()), &seal(value))
     }
 }
 
@@ -43,6 +45,18 @@ fn note_use(path: &Path) {
         let now = FileTimes::new().set_accessed(SystemTime::now());
         let _ = File::open(path).and_then(|file| file.set_times(now));
     }
+}
+
+/// The value of the record at `path`, if that is whole. This does not count as using it.
+pub(super) fn peek(path: &Path) -> Option<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let mut file = File::options().read(true).custom_flags(OFlags::NOATIME.bits() as i32).open(path).ok()?;
+    file.read_to_end(&mut bytes).ok()?;
+    unseal(&bytes).map(<[u8]>::to_vec)
+}
+
+pub(super) fn seal(value: &[u8]) -> Vec<u8> {
+    [HEAD.as_bytes(), Digest::of(value).hex().as_bytes(), b"\n", value].concat()
 }
 
 /// The value of a record, if the record is whole.

@@ -10,6 +10,7 @@ use crate::tar::Owners;
 mod crash;
 mod gc;
 mod private;
+mod upgrade;
 
 /// A store in a directory of its own, removed at the end.
 struct Home(PathBuf);

@@ -2,11 +2,8 @@
 
 use std::fmt;
 use std::fs::{self, File};
-use std::io::{self, Read};
-use std::os::unix::fs::OpenOptionsExt;
+use std::io;
 use std::path::{Path, PathBuf};
-
-use rustix::fs::OFlags;
 
 use crate::digest::{self, Digest};
 
@@ -50,10 +47,8 @@ impl Store {
                 Err(error) => Err(format!("cannot be read: {error}")),
             })?;
         }
-        check_each(&self.home.join("steps"), &mut examined, |path, _| match read_aside(path) {
-            Ok(bytes) if step::unseal(&bytes).is_some() => Ok(()),
-            Ok(_) => Err("damaged record".to_owned()),
-            Err(error) => Err(format!("cannot be read: {error}")),
+        check_each(&self.home.join("steps"), &mut examined, |path, _| {
+            step::peek(path).map(drop).ok_or_else(|| "damaged record".to_owned())
         })?;
         check_each(&self.home.join("trees"), &mut examined, |_, id| self.compare_tree(&id))?;
         Ok(examined)
@@ -106,14 +101,6 @@ fn check_each(
     }
     examined.problems.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(())
-}
-
-/// Reads a record without counting as a use of it.
-fn read_aside(path: &Path) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    let flags = OFlags::NOATIME.bits() as i32;
-    File::options().read(true).custom_flags(flags).open(path)?.read_to_end(&mut bytes)?;
-    Ok(bytes)
 }
 
 fn hash(path: &Path) -> io::Result<Digest> {

@@ -28,7 +28,7 @@ pub fn make_device(path: &Path, kind: &Kind) -> io::Result<()> {
     Ok(lsetxattr(path, DEVICE_XATTR, text.as_bytes(), XattrFlags::empty())?)
 }
 
-/// The device at `path`, if there is one: also a real node, as commit b4c3384 made it.
+/// The device at `path`, if there is one. A real node counts too, so that none is packed as a file.
 pub fn read_device(path: &Path, meta: &Metadata) -> io::Result<Option<Kind>> {
     let (kind, id) = (meta.file_type(), meta.rdev());
     let (major, minor) = (rustix::fs::major(id), rustix::fs::minor(id));

@@ -82,13 +82,13 @@ fn times(workspace: &Workspace, text: &str, output: Output) -> Result<()> {
     engine.progress = Arc::new(Silent);
     let (name, stage) = workspace.lookup()?.find_stage(text)?;
     let part = engine.look(&name, stage.as_deref())?;
-    if part.steps.iter().all(|step| step.seconds.is_none()) {
+    if part.steps.iter().all(|step| !step.has_run()) {
         return Err(Failure::failed(format!("no step of {text} has run on this machine"))
             .suggest(format!("build {text}"))
             .suggest(format!("build --no-cache {text}    # if it is built and gc forgot its steps")));
     }
     stage::show_times(&part, output);
-    if let Some(next) = part.steps.iter().find(|step| step.seconds.is_none()) {
+    if let Some(next) = part.steps.iter().find(|step| !step.has_run()) {
         output.note(&format!(
             "the rest has not run on this machine, from {} on: cairn build {text}",
             next.place

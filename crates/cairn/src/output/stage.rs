@@ -38,7 +38,7 @@ fn whole(event: &str, part: &Part) -> Value {
         ("stage", part.stage.as_str().into()),
         ("steps", number(part.steps.len())),
         ("cached", number(part.steps.iter().filter(|step| step.cached).count())),
-        ("missing", number(part.steps.iter().filter(|step| step.seconds.is_none()).count())),
+        ("missing", number(part.steps.iter().filter(|step| !step.has_run()).count())),
         ("steps_ms", milliseconds(part.sum())),
     ])
 }
@@ -54,8 +54,12 @@ fn table(part: &Part) -> String {
             text += &format!("{:>9}    {}\n", column(time.seconds), time.step.text);
         }
     }
-    let ran = part.steps.iter().filter(|step| step.seconds.is_some()).count();
-    text + &format!("{:>9}  in all: {ran} of {} steps\n", duration(part.sum()), part.steps.len())
+    let ran = part.steps.iter().filter(|step| step.has_run()).count();
+    text + &format!(
+        "{:>9}  in all: {ran} of {} steps\n",
+        column(part.steps.iter().filter_map(|step| step.seconds).reduce(|a, b| a + b)),
+        part.steps.len()
+    )
 }
 
 #[cfg(test)]
@@ -66,12 +70,12 @@ mod tests {
     #[test]
     fn the_time_of_a_stage_is_the_sum_of_its_steps_and_what_never_ran_has_none() {
         let package: cairn_core::tree::Name = "core/zlib".parse().expect("a good name");
-        let step = |index, stage: &str, text: &str, seconds| StepTime {
+        let step = |index, stage: &str, text: &str, seconds: Option<f64>| StepTime {
             step: Step { package: package.clone(), stage: stage.into(), index, total: 4, text: text.into() },
             place: format!("Containerfile:{index}"),
             seconds,
             cpu_seconds: None,
-            cached: true,
+            cached: seconds.is_some(),
         };
         let steps = vec![
             step(1, "base", "COPY --from=core/gcc . /", Some(0.0)),
@@ -88,7 +92,7 @@ mod tests {
         );
         assert_eq!(
             whole("times", &part).compact(),
-            r#"{"event":"times","package":"core/zlib","stage":"package","steps":4,"cached":4,"missing":1,"steps_ms":74500}"#
+            r#"{"event":"times","package":"core/zlib","stage":"package","steps":4,"cached":3,"missing":1,"steps_ms":74500}"#
         );
     }
 }

@@ -1,7 +1,5 @@
 //! What a crash of the machine may cost: only what it damaged.
 
-use std::fs::File;
-
 use super::*;
 
 /// The machine went down while a process used the store, and is up again.
@@ -51,7 +49,7 @@ fn a_torn_tree_of_a_layer_is_unpacked_again_from_its_blob() {
         layer
     };
     let file = home.0.join("trees").join(layer.hex()).join("file");
-    for sums in ["as they were", "none, as in a store of b4c3384"] {
+    for sums in ["as they were", "none"] {
         fs::write(&file, "te").expect("writable");
         if sums.starts_with("none") {
             fs::remove_dir_all(home.0.join("sums")).expect("it is there");
@@ -60,33 +58,6 @@ fn a_torn_tree_of_a_layer_is_unpacked_again_from_its_blob() {
         assert!(home.open().has_tree(&layer));
         assert_eq!(fs::read_to_string(&file).expect("it is there"), "text", "{sums}");
     }
-}
-
-#[test]
-fn hours_of_work_in_an_older_store_survive_a_crash() {
-    let home = Home::new("crash-older");
-    let [old, recent, torn] = [b"old".as_slice(), b"recent", b"torn"].map(Digest::of);
-    {
-        let store = home.open();
-        for (id, text, minutes_ago) in [(&old, "", 60), (&recent, "text", 1), (&torn, "", 1)] {
-            put_tree(&store, id, text);
-            store.put_step(id, format!("tree {id} plain\n").as_bytes()).expect("writable");
-            let record = File::open(home.0.join("steps").join(id.hex())).expect("it is there");
-            let time = std::time::SystemTime::now() - Duration::from_secs(minutes_ago * 60);
-            record.set_modified(time).expect("it is ours");
-        }
-    }
-    fs::remove_dir_all(home.0.join("sums")).expect("it is there");
-    for _ in 0..2 {
-        reboot(&home);
-        let store = home.open();
-        assert!(store.has_tree(&old), "it was on the disk long before the crash");
-        assert!(store.has_tree(&recent), "nothing in it is cut off");
-        assert!(!store.has_tree(&torn), "its file is empty, and perhaps should not be");
-    }
-    fs::write(home.0.join("trees").join(old.hex()).join("file"), "damaged").expect("writable");
-    reboot(&home);
-    assert!(!home.open().has_tree(&old), "from now on it has a sum");
 }
 
 #[test]

@@ -77,23 +77,19 @@ fn trees_that_others_could_change_are_made_again() {
         store.unpack(&layer).expect("a good layer");
         layer
     };
-    // As b4c3384 left it.
-    fs::remove_dir_all(home.0.join("sums")).expect("it is there");
     for dir in ["", "trees", "blobs", "tmp"] {
         set_mode(&home.0.join(dir), 0o755);
     }
     let file = |id: &Digest| home.0.join("trees").join(id.hex()).join("file");
     fs::write(file(&layer), "a trojan").expect("writable");
-    set_mode(&file(&changed), 0o666);
+    fs::write(file(&changed), "a trojan").expect("writable");
 
     let store = home.open();
     assert_eq!(mode(&home.0), 0o700);
     assert_eq!(mode(&home.0.join("trees")), 0o700);
     assert!(store.has_tree(&layer) && store.has_tree(&kept));
     assert_eq!(fs::read_to_string(file(&layer)).expect("it is there"), "text");
-    assert!(!store.has_tree(&changed), "everybody could write to it");
-    fs::write(file(&kept), "damaged").expect("writable");
-    assert_eq!(store.verify().expect("readable").len(), 1, "from now on it has a sum");
+    assert!(!store.has_tree(&changed), "it has no blob to come back from");
 }
 
 #[test]
