@@ -36,7 +36,9 @@ pub mod reproduced;
 pub mod request;
 mod run;
 mod schedule;
+mod share;
 mod shell;
+mod speed;
 mod stage;
 pub mod workers;
 mod worklist;
@@ -44,8 +46,7 @@ mod writers;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::Path;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Mutex, OnceLock};
+use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Image};
@@ -70,17 +71,22 @@ pub use finished::roots_except;
 pub use measured::{Sizes, StepTime};
 pub use part::Part;
 use pulled::Prebuilt;
+use share::Shares;
+pub use share::{Cost, Machine};
 pub use shell::{Shell, ShellEnd, Streams};
+pub use speed::Speed;
 
 /// How a build is done. Except for the network and secrets, none of it reaches a result.
 #[derive(Clone, Debug)]
 pub struct Options {
-    /// Packages built at once.
+    /// The most packages that are built at once.
     pub jobs: usize,
     /// What commands see of the machine.
     pub circumstances: Circumstances,
-    /// Commands also see the processors that no other package uses: the last large one gets them all.
+    /// Commands see more CPUs than `circumstances` says, as far as [`Options::machine`] has room.
     pub idle_cpus: bool,
+    /// What all packages share.
+    pub machine: Machine,
     /// Does everything again, whatever the store knows; the results replace what it
     /// knew.
     pub no_cache: bool,
@@ -114,6 +120,7 @@ impl Default for Options {
             jobs: 1,
             circumstances: Circumstances::default(),
             idle_cpus: false,
+            machine: Machine { cpus: 1, memory: u64::MAX },
             no_cache: false,
             rebuild: false,
             discard_steps: false,
@@ -141,6 +148,10 @@ pub struct Engine {
     pub sources: Arc<dyn Sources>,
     /// Other machines that build packages, instead of this one.
     pub workers: Option<Arc<dyn Workers>>,
+    /// What packages are expected to take.
+    pub costs: Arc<Costs>,
+    /// How this machine compares with those expectations.
+    pub speed: Arc<Speed>,
     /// Who is told.
     pub progress: Arc<dyn Progress>,
     /// What results are compared with.
@@ -159,10 +170,12 @@ pub struct Engine {
     trees: Trees,
     builder: Builder,
     images: Mutex<HashMap<Digest, Arc<Image>>>,
-    /// Packages being built now.
-    busy: AtomicUsize,
+    shares: Mutex<Shares>,
     looked: Mutex<Option<Looked>>,
 }
+
+/// Gives the cost of each of these packages, which are in the order of a build.
+pub type Costs = dyn Fn(&Engine, &[Name]) -> Vec<Cost> + Send + Sync;
 
 /// What [`Engine::unfinished`] has just found, for the build that follows: packages in order, and what is done.
 type Looked = (Vec<Name>, Vec<Option<Arc<Built>>>);
@@ -183,40 +196,34 @@ pub struct Built {
     is_displaced: bool,
 }
 
-/// A package that is being built, for as long as this lives.
-struct Busy<'a>(&'a AtomicUsize);
-
-impl Drop for Busy<'_> {
-    fn drop(&mut self) {
-        self.0.fetch_sub(1, Ordering::Relaxed);
+impl Options {
+    fn shares(&self) -> Shares {
+        Shares::new(self.machine, self.circumstances.cpus, self.idle_cpus)
     }
 }
 
 impl Engine {
-    fn busy(&self) -> Busy<'_> {
-        self.busy.fetch_add(1, Ordering::Relaxed);
-        Busy(&self.busy)
+    fn shares(&self) -> MutexGuard<'_, Shares> {
+        self.shares.lock().expect("no panic while it is held")
     }
 
-    /// What a command sees that starts now.
-    fn circumstances(&self) -> Circumstances {
-        let mut now = self.options.circumstances.clone();
-        if self.options.idle_cpus {
-            let all = std::thread::available_parallelism().map_or(1, usize::from);
-            let share = all / self.busy.load(Ordering::Relaxed).max(1);
-            // More than the sandbox can show is more than any build uses.
-            now.cpus = now.cpus.max(u32::try_from(share.min(1024)).unwrap_or(1));
-        }
+    /// What a command of `name` sees that starts now.
+    fn circumstances(&self, name: &Name) -> Circumstances {
+        let (mut now, share) = (self.options.circumstances.clone(), self.shares().grant(name));
+        (now.cpus, now.limits.is_background) = (share.cpus, share.is_background);
         now
     }
-}
 
-impl Engine {
     /// An engine without sources, silent, that compares with nothing.
     pub fn new(store: Arc<Store>, tree: Arc<Tree>, options: Options) -> Self {
+        let (builder, mut speed) = (Builder::of(&store), crate::steps::Key::new("speed"));
+        speed.bytes(builder.id.as_bytes()).platform(tree.platform);
         Self {
+            costs: Arc::new(|_, names| vec![Cost::default(); names.len()]),
+            speed: Arc::new(Speed::load(&store, speed.finish())),
+            shares: Mutex::new(options.shares()),
             trees: Trees::new(store.clone()),
-            builder: Builder::of(&store),
+            builder,
             store,
             tree,
             options,
@@ -230,7 +237,6 @@ impl Engine {
             replaced: BTreeSet::new(),
             alone: OnceLock::new(),
             images: Mutex::new(HashMap::new()),
-            busy: AtomicUsize::new(0),
             looked: Mutex::new(None),
         }
     }

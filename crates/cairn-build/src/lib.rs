@@ -54,7 +54,10 @@ pub mod remote;
 pub mod reproduce;
 pub mod seeds;
 
-pub use engine::{Attempt, Builder, Built, Engine, Options, Part, Shell, ShellEnd, Sizes, StepTime, Streams};
+pub use engine::{
+    Attempt, Builder, Built, Cost, Engine, Machine, Options, Part, Shell, ShellEnd, Sizes, Speed, StepTime,
+    Streams,
+};
 pub use engine::{logs, record, request, workers};
 pub use error::{Error, Kind};
 pub use files::{chain, copy, layer, owner, times, users, view};

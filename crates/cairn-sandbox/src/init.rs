@@ -56,6 +56,10 @@ fn live(plan: &mut Plan) -> Result<(), StepError> {
     descriptors(plan).at(Step::Descriptors)?;
     // For whoever looks at the host's processes.
     let _ = rustix::thread::set_name(c"cairn-init");
+    if let Some(nice) = plan.nice {
+        // Only the speed of other builds depends on it.
+        let _ = rustix::process::setpriority_process(None, nice);
+    }
     umask(rustix::fs::Mode::empty());
     if plan.rootless {
         root::write_file(CWD, c"/proc/self/setgroups", b"deny").at(Step::UserMap)?;
@@ -221,7 +225,13 @@ impl Watch<'_> {
             }
             match &listener {
                 Listener::Expected if heard => match self.hear() {
-                    Some(Heard::Listener(fd)) => listener = Listener::Open(fd),
+                    Some(Heard::Listener(fd)) => {
+                        // The command has begun its session by now.
+                        if let Some(nice) = self.plan.nice {
+                            crate::priority::set_for_session(&self.proc, self.command, nice);
+                        }
+                        listener = Listener::Open(fd);
+                    }
                     heard => {
                         word = heard;
                         listener = Listener::Over;

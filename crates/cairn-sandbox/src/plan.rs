@@ -15,7 +15,7 @@ use crate::request::{Mount, Request};
 use crate::rlimit;
 use crate::sys::Strings;
 use crate::work_dir::{Workplace, overlay_of};
-use crate::{filter, program};
+use crate::{filter, priority, program};
 
 /// Where Docker looks when an image sets no PATH.
 const DEFAULT_PATH: &str = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -90,6 +90,8 @@ pub struct Plan {
     pub disk_order: bool,
 
     pub cpus: u32,
+    /// The nice value of init and the command, if it is not the caller's.
+    pub nice: Option<i32>,
     pub grace_ms: u32,
     pub processes: u32,
     /// For the command until it executes its program, and for init's trial forks.
@@ -201,6 +203,7 @@ impl Plan {
             reversed_directories: request.conditions.reversed_directories,
             disk_order: request.conditions.disk_order && !request.conditions.reversed_directories,
             cpus: request.cpus,
+            nice: request.limits.is_background.then(priority::background),
             grace_ms: request.limits.grace_ms,
             processes: request.limits.processes,
             stacks: [vec![0; STACK], vec![0; STACK / 4]],

@@ -1,14 +1,29 @@
 //! The nice values that a command sees. They start at 0, whatever the caller's is, because configure scripts test
-//! whether `nice()` works. The real priority stays the one that the user chose.
+//! whether `nice()` works. The real priority is the one that the user chose, or lower.
 
-use std::os::fd::BorrowedFd;
+use std::os::fd::{BorrowedFd, OwnedFd};
 
 use rustix::fs::{Mode, OFlags, openat};
 use rustix::io::Errno;
+use rustix::process::Pid;
 
 use crate::text::Text;
 
 const LOWEST_PRIORITY: i32 = 19;
+
+/// The nice value for a background run. It gets about a tenth of a busy CPU, which is still enough for the configure
+/// tests that have a time limit.
+pub fn background() -> i32 {
+    (rustix::process::getpriority_process(None).unwrap_or(0) + 10).clamp(0, LOWEST_PRIORITY)
+}
+
+/// Many kernels divide time among sessions first, and the command `pid` has a session of its own. Others lack the file.
+pub fn set_for_session(proc: &OwnedFd, pid: Pid, nice: i32) {
+    let (mut path, mut value): (Text<32>, Text<8>) = (Text::new(), Text::new());
+    path.push_number(pid.as_raw_nonzero().get() as u32).push(b"/autogroup");
+    value.push_number(nice as u32);
+    let _ = crate::root::write_file(proc, path.as_c_str(), value.as_bytes());
+}
 
 /// The values that living processes have set. Any other process has its parent's.
 pub struct Priorities<'a> {

@@ -193,11 +193,13 @@ pub struct Limits {
     /// Milliseconds that background processes may outlive the command before the run
     /// counts as one that leaves processes behind.
     pub grace_ms: u32,
+    /// It runs at a lower priority than the caller, which it cannot see.
+    pub is_background: bool,
 }
 
 impl Default for Limits {
     fn default() -> Limits {
-        Limits { processes: 4096, file_size: None, seconds: None, grace_ms: 2000 }
+        Limits { processes: 4096, file_size: None, seconds: None, grace_ms: 2000, is_background: false }
     }
 }
 

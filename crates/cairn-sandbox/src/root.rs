@@ -229,9 +229,9 @@ fn inside(root: &OwnedFd, path: &CStr, flags: OFlags) -> Result<OwnedFd, Errno> 
 }
 
 /// The same `/proc`, attached nowhere and so never sealed: where init must write to the
-/// memory of others ([`crate::vdso`]).
+/// memory of others ([`crate::vdso`]), or set their priority.
 pub fn own_processes(plan: &Plan, proc: &OwnedFd) -> Result<Option<OwnedFd>, StepError> {
-    if plan.clock_ahead == 0 {
+    if plan.clock_ahead == 0 && plan.nice.is_none() {
         return Ok(None);
     }
     clone_mount(proc, c"").map(Some).at(Step::Proc)

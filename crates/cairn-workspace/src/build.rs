@@ -19,7 +19,7 @@ use cairn_core::tree::{Name, Package, Tree};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-/// Without `--cpus`, commands see this many, and also the idle ones.
+/// Without `--cpus`, commands see at least this many.
 const DEFAULT_CPUS: u32 = 2;
 
 /// What the user can choose about a build.
@@ -66,7 +66,9 @@ impl Workspace {
             proxies: overrides.proxies(),
             secrets: self.secrets()?.clone(),
             twins: self.twins(chosen)?,
-            jobs: chosen.jobs.unwrap_or_else(|| parallel::cpus().div_ceil(2)),
+            // One more than the CPUs can serve, for the time that configure scripts leave idle.
+            jobs: chosen.jobs.unwrap_or_else(|| parallel::cpus() / 2 + 1),
+            machine: crate::space::machine(),
             circumstances: Circumstances {
                 cpus: chosen.cpus.unwrap_or(DEFAULT_CPUS),
                 ..Circumstances::default()
@@ -119,11 +121,13 @@ impl Workspace {
 
     /// Shows what the engine does from now on.
     pub fn watch(&self, engine: &mut Engine) {
-        engine.progress = self.ui.progress(self.estimator(engine, engine.options.twins.is_some()));
+        let estimator = self.estimator(engine, engine.options.twins.is_some());
+        engine.progress = self.ui.progress(estimator.clone());
+        engine.costs = Arc::new(move |engine, names| estimator.costs(engine, names));
     }
 
     pub fn estimator(&self, engine: &Engine, twins: bool) -> Estimator {
-        let estimator = Estimator::new(engine.tree.clone(), self.times(), engine.options.jobs);
+        let estimator = Estimator::new(engine.tree.clone(), self.times(), engine.options.jobs).on(engine);
         if engine.is_emulating() { estimator.emulated(twins) } else { estimator }
     }
 

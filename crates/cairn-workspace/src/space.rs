@@ -1,7 +1,7 @@
 //! How much disk and memory a build needs: from what packages took here, or else from `sizes.tsv`.
 
 use crate::Workspace;
-use cairn_build::{Engine, Sizes};
+use cairn_build::{Engine, Machine, Sizes};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text::{count, size};
 use cairn_core::tree::{Name, read_text};
@@ -128,10 +128,9 @@ impl Workspace {
     }
 
     pub fn room(&self) -> Room {
-        let read = |path| fs::read_to_string(path).unwrap_or_default();
         Room {
             disk: self.store().ok().and_then(|store| store.free_bytes()),
-            memory: memory(&read("/proc/meminfo"), &read("/sys/fs/cgroup/memory.max")),
+            memory: memory_here().map(|(memory, swap)| memory + swap),
         }
     }
 
@@ -157,7 +156,7 @@ impl Workspace {
 }
 
 /// Lines of `NAME STEPS IMAGE SOURCES MEMORY`, in MiB. Any other line is left out, since these are only estimates.
-fn parse(text: &str) -> BTreeMap<Name, Sizes> {
+pub(crate) fn parse(text: &str) -> BTreeMap<Name, Sizes> {
     let line = |line: &str| {
         let mut words = line.split_whitespace();
         Some((words.next()?.parse().ok()?, Sizes::parse(words, 1 << 20)?))
@@ -165,13 +164,27 @@ fn parse(text: &str) -> BTreeMap<Name, Sizes> {
     text.lines().filter_map(line).collect()
 }
 
-/// `limit` is that of a container, or no number.
-fn memory(meminfo: &str, limit: &str) -> Option<u64> {
+/// What builds may use here. Jobs that swap are slower than fewer jobs, and the system needs some memory too.
+pub(crate) fn machine() -> Machine {
+    let memory = memory_here().map_or(u64::MAX, |(memory, _)| memory / 10 * 9);
+    Machine { cpus: u32::try_from(cairn_core::parallel::cpus()).unwrap_or(u32::MAX), memory }
+}
+
+fn memory_here() -> Option<(u64, u64)> {
+    let read = |path| fs::read_to_string(path).unwrap_or_default();
+    memory(&read("/proc/meminfo"), &read("/sys/fs/cgroup/memory.max"))
+}
+
+/// Bytes of memory and of swap. `limit` is that of a container, or no number.
+fn memory(meminfo: &str, limit: &str) -> Option<(u64, u64)> {
     let bytes = |name| {
         let line = meminfo.lines().find_map(|line| line.strip_prefix(name))?;
         Some(line.split_whitespace().next()?.parse::<u64>().ok()? << 10)
     };
-    Some(bytes("MemTotal:")?.min(limit.trim().parse().unwrap_or(u64::MAX)) + bytes("SwapTotal:").unwrap_or(0))
+    Some((
+        bytes("MemTotal:")?.min(limit.trim().parse().unwrap_or(u64::MAX)),
+        bytes("SwapTotal:").unwrap_or(0),
+    ))
 }
 
 #[cfg(test)]
@@ -207,7 +220,7 @@ mod tests {
         let meminfo = "MemTotal:  8 kB\nSwapTotal: 2 kB\n";
         assert_eq!(
             [memory(meminfo, "max\n"), memory(meminfo, "1024\n"), memory("", "")],
-            [Some(10240), Some(3072), None]
+            [Some((8192, 2048)), Some((1024, 2048)), None]
         );
     }
 }

@@ -33,9 +33,8 @@ impl Engine {
         let rest: Vec<usize> = (0..names.len()).filter(|place| done[*place].is_none()).collect();
         let mut failed = Vec::new();
         if !rest.is_empty() {
-            let estimates = self.tell_plan(&names, &rest);
             let all = (names.as_slice(), tasks.as_slice());
-            failed = self.build_rest(all, &rest, &estimates, OnFailure::KeepGoing, &mut done);
+            failed = self.build_rest(all, &rest, OnFailure::KeepGoing, &mut done);
             self.store.sync()?;
         }
         let failed = failed.into_iter().map(|(place, error)| (names[place].clone(), error)).collect();

@@ -80,7 +80,7 @@ impl Engine {
     pub fn roots(&self) -> Result<Vec<Digest>, Error> {
         let sound: Vec<Name> = order::sound(&self.tree).into_iter().cloned().collect();
         let order = graph::order(&self.tree, &sound)?;
-        let mut roots = vec![crate::emulator::checksum(), crate::emulator::tree()];
+        let mut roots = vec![crate::emulator::checksum(), crate::emulator::tree(), self.speed.key];
         let mut finished: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
         let alone = self.alone()?;
         if !alone.is_empty() {

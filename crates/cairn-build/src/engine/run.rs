@@ -193,7 +193,7 @@ impl Build<'_> {
         let (mut entry, log) = self.logs.start(&self.place(at), &at.step.text)?;
         self.package.tell(&Event::Log { package: self.package.name.clone(), path: entry.path.clone() });
         let places = Places { upper: root.to_owned(), work, scratch: scratch.clone(), log };
-        let mut to_run = request.to_sandbox(&engine.trees, places, &engine.circumstances());
+        let mut to_run = request.to_sandbox(&engine.trees, places, &engine.circumstances(self.package.name));
         // gcc 3.4.6's libstdc++.a has its members in the order in which `find` lists them, and the recorded
         // chain was built on ext4. Another order needs every digest of the chain anew.
         to_run.conditions.disk_order =

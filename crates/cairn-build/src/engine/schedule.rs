@@ -51,7 +51,7 @@ pub enum OnFailure {
 }
 
 /// Does all `tasks` with at most `jobs` threads. `work(place, results of its needs)`
-/// is called once for each.
+/// is called once for each. The heaviest ready task starts once `admit(place)` agrees, and none overtakes it.
 ///
 /// # Errors
 ///
@@ -61,6 +61,7 @@ pub fn run<T: Clone + Send, E: Send>(
     jobs: usize,
     tasks: &[Task],
     on_failure: OnFailure,
+    admit: impl Fn(usize) -> bool + Sync,
     work: impl Fn(usize, Vec<T>) -> Result<T, E> + Sync,
 ) -> (Vec<Option<T>>, Vec<(usize, E)>) {
     let mut dependents = vec![Vec::new(); tasks.len()];
@@ -84,10 +85,12 @@ pub fn run<T: Clone + Send, E: Send>(
                 changed.notify_all();
                 return;
             }
-            let Some((_, std::cmp::Reverse(place))) = guard.ready.pop() else {
+            let next = guard.ready.peek().map(|(_, std::cmp::Reverse(place))| *place);
+            let Some(place) = next.filter(|place| admit(*place) || guard.running == 0) else {
                 guard = changed.wait(guard).expect("work does not run under the lock");
                 continue;
             };
+            guard.ready.pop();
             guard.running += 1;
             let needs = tasks[place].needs.iter();
             let needs = needs.map(|need| guard.results[*need].clone().expect("it was ready"));
@@ -140,7 +143,7 @@ mod tests {
         let tasks = [task(&[], 1), task(&[0], 1), task(&[0], 1), task(&[1, 2], 1), task(&[], 1)];
         for jobs in [1, 2, 8] {
             let work = |place, needs: Vec<usize>| Ok::<_, ()>(place + needs.iter().sum::<usize>() * 10);
-            let (results, failed) = run(jobs, &tasks, OnFailure::Stop, work);
+            let (results, failed) = run(jobs, &tasks, OnFailure::Stop, |_| true, work);
             assert_eq!(failed, []);
             assert_eq!(results, [Some(0), Some(1), Some(2), Some(33), Some(4)]);
         }
@@ -150,12 +153,29 @@ mod tests {
     fn the_heaviest_ready_task_starts_first() {
         let tasks = [task(&[], 1), task(&[], 5), task(&[], 5), task(&[1], 9)];
         let order = Mutex::new(Vec::new());
-        let (_, failed) = run(1, &tasks, OnFailure::Stop, |place, _: Vec<()>| -> Result<(), ()> {
-            order.lock().expect("one thread").push(place);
-            Ok(())
-        });
+        let (_, failed) = run(
+            1,
+            &tasks,
+            OnFailure::Stop,
+            |_| true,
+            |place, _: Vec<()>| -> Result<(), ()> {
+                order.lock().expect("one thread").push(place);
+                Ok(())
+            },
+        );
         assert_eq!(failed, []);
         assert_eq!(*order.lock().expect("one thread"), [1, 3, 2, 0]);
+    }
+
+    #[test]
+    fn a_task_that_does_not_fit_waits_and_is_not_overtaken() {
+        let (tasks, order) = ([task(&[], 3), task(&[], 2), task(&[], 1)], Mutex::new(Vec::new()));
+        let admit = |place| order.lock().expect("no panic").len() == place;
+        run(3, &tasks, OnFailure::Stop, admit, |place, _: Vec<()>| -> Result<(), ()> {
+            order.lock().expect("no panic").push(place);
+            Ok(())
+        });
+        assert_eq!(*order.lock().expect("no panic"), [0, 1, 2]);
     }
 
     #[test]
@@ -170,9 +190,9 @@ mod tests {
     fn after_a_failure_nothing_above_it_starts() {
         let tasks = [task(&[], 2), task(&[0], 1), task(&[], 1)];
         let work = |place, _: Vec<usize>| if place == 0 { Err("broken") } else { Ok(place) };
-        let (results, failed) = run(1, &tasks, OnFailure::Stop, work);
+        let (results, failed) = run(1, &tasks, OnFailure::Stop, |_| true, work);
         assert_eq!((results, failed), (vec![None, None, None], vec![(0, "broken")]));
-        let (results, failed) = run(1, &tasks, OnFailure::KeepGoing, work);
+        let (results, failed) = run(1, &tasks, OnFailure::KeepGoing, |_| true, work);
         assert_eq!((results, failed), (vec![None, None, Some(2)], vec![(0, "broken")]));
     }
 
@@ -180,12 +200,12 @@ mod tests {
     fn a_panic_ends_the_build_instead_of_hanging_it() {
         let tasks = [task(&[], 1), task(&[0], 1)];
         let work = |_, _: Vec<()>| -> Result<(), ()> { panic!("a bug") };
-        assert!(catch_unwind(|| run(2, &tasks, OnFailure::Stop, work)).is_err());
+        assert!(catch_unwind(|| run(2, &tasks, OnFailure::Stop, |_| true, work)).is_err());
     }
 
     #[test]
     fn no_task_at_all_is_done_at_once() {
-        let (results, failed) = run(4, &[], OnFailure::Stop, |_, _: Vec<()>| Ok::<(), ()>(()));
+        let (results, failed) = run(4, &[], OnFailure::Stop, |_| true, |_, _: Vec<()>| Ok::<(), ()>(()));
         assert!(results.is_empty() && failed.is_empty());
     }
 }

@@ -33,8 +33,7 @@ impl Engine {
             self.check(&names, &tasks, &done)?;
             return Ok(done.into_iter().flatten().collect());
         }
-        let estimates = self.tell_plan(&names, &rest);
-        let failed = self.build_rest((&names, &tasks), &rest, &estimates, OnFailure::Stop, &mut done);
+        let failed = self.build_rest((&names, &tasks), &rest, OnFailure::Stop, &mut done);
         let failed = failed.into_iter().next().map(|(_, error)| error);
         let checked = self.check(&names, &tasks, &done);
         self.store.sync()?;
@@ -113,7 +112,6 @@ impl Engine {
         &self,
         (names, tasks): (&[Name], &[Task]),
         rest: &[usize],
-        estimates: &[Option<f64>],
         on_failure: OnFailure,
         done: &mut [Option<Arc<Built>>],
     ) -> Vec<(usize, Error)> {
@@ -125,8 +123,12 @@ impl Engine {
                 weight: 0,
             })
             .collect();
+        let packages: Vec<Name> = rest.iter().map(|place| names[*place].clone()).collect();
+        let estimates = packages.iter().map(|name| self.estimate(name.as_str())).collect();
+        self.progress.event(&Event::Planned { packages: packages.clone(), estimates });
+        let costs = (self.costs)(self, &packages);
         // Milliseconds; what was never built counts as much as a small package.
-        let cost = |index: usize| estimates[index].map_or(5000, |seconds| (seconds * 1000.0) as u64);
+        let cost = |index: usize| costs[index].seconds.map_or(5000, |seconds| (seconds * 1000.0) as u64);
         schedule::weigh(&mut left, cost);
         let unbuilt_above =
             |place| order::above(tasks, place).filter(|above| moved.contains_key(above)).count();
@@ -139,15 +141,28 @@ impl Engine {
         for (place, built) in done.iter().enumerate() {
             built.iter().for_each(|built| warn(place, built));
         }
-        let cleanup = Cleanup::new(self, rest.iter().map(|place| &names[*place]));
-        let (results, failed) = schedule::run(self.options.jobs, &left, on_failure, |index, fresh| {
-            let _busy = self.busy();
+        let cleanup = Cleanup::new(self, packages.iter());
+        *self.shares() = self.options.shares();
+        let admit = |index: usize| {
+            let free = self.store.free_bytes().unwrap_or(u64::MAX);
+            // Other machines have room of their own.
+            self.workers.is_some()
+                || self.shares().admit(&packages[index], costs[index], left[index].weight, free)
+        };
+        let (results, failed) = schedule::run(self.options.jobs, &left, on_failure, admit, |index, fresh| {
             let place = rest[index];
             let had = tasks[place].needs.iter().filter_map(|need| done[*need].clone());
             let package = self.package(&names[place], had.chain(fresh).collect());
             let built = self.one(&package, names, tasks, place, on_failure);
             cleanup.after(package, built.as_deref().ok());
+            self.shares().release(&names[place]);
             let built = built?;
+            if let (Some(here), Some(expected)) = (built.record.cpu_milliseconds, costs[index].reference)
+                && !built.cached
+                && self.is_measured(&names[place])
+            {
+                self.speed.learn(&self.store, here as f64 / 1000.0, expected);
+            }
             // After a single package, the error itself follows at once.
             if rest.len() > 1 {
                 warn(place, &built);
@@ -244,14 +259,6 @@ impl Engine {
             digests.save(&group)?;
         }
         Ok(())
-    }
-
-    /// Announces what is to be built; gives how long each took the last time.
-    pub(super) fn tell_plan(&self, names: &[Name], rest: &[usize]) -> Vec<Option<f64>> {
-        let packages: Vec<Name> = rest.iter().map(|place| names[*place].clone()).collect();
-        let estimates: Vec<_> = packages.iter().map(|name| self.estimate(name.as_str())).collect();
-        self.progress.event(&Event::Planned { packages, estimates: estimates.clone() });
-        estimates
     }
 
     fn tell_finished(&self, built: &Built) {

@@ -8,7 +8,7 @@ use crate::files::checkout::changed;
 use cairn_core::digests::{Digests, Entry};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::remove_all;
-use cairn_core::tree::{Name, Package, StatCache, Tree};
+use cairn_core::tree::{Name, Package, StatCache, Tree, read_text};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, DirBuilder, File};
 use std::io;
@@ -62,6 +62,15 @@ impl SecondSite {
             copy(from, &to).map_err(failed())?;
             let above = to.ancestors().skip(1).take_while(|directory| **directory != root);
             above.into_iter().try_for_each(|directory| set_mode(directory, 0o755)).map_err(failed())?;
+        }
+        for table in ["times.tsv", "sizes.tsv"] {
+            // They tell the second build how many packages fit on this machine at once.
+            let packaged =
+                names.first().map(|name| &engine.tree.packages[name]).filter(|one| one.application.is_none());
+            if let Some(text) = packaged.and_then(|one| read_text(one.dir.ancestors().nth(3)?, table).ok()?) {
+                let path = site.tree().join(table);
+                fs::write(&path, text).and_then(|()| set_mode(&path, 0o644)).map_err(failed())?;
+            }
         }
         site.confirm_copies(engine, names)?;
         site.record_cross_inputs(engine, names)?;

@@ -23,10 +23,10 @@ pub struct EngineArgs {
     /// The engine that runs the build
     #[arg(long, value_enum, default_value_t = EngineName::Embedded)]
     pub engine: EngineName,
-    /// Packages to build at the same time [default: half the CPUs]
+    /// Most packages to build at the same time [default: half the CPUs, plus one]
     #[arg(short, long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..))]
     pub jobs: Option<u16>,
-    /// CPUs that each build sees [default: 2, and those that no other build uses]
+    /// CPUs that each build sees [default: from 2 to all, as memory allows]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1024))]
     pub cpus: Option<u32>,
     /// Ignore cached results and run every step again

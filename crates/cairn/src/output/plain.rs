@@ -4,7 +4,7 @@ use super::{count, duration, size, visible};
 use cairn_build::Progress;
 use cairn_build::progress::Event;
 use cairn_core::tree::Name;
-use cairn_workspace::estimate::Estimator;
+use cairn_workspace::estimate::{Estimator, Tasks};
 use std::collections::HashSet;
 use std::sync::Mutex;
 
@@ -12,11 +12,13 @@ use std::sync::Mutex;
 pub struct Plain {
     estimator: Estimator,
     fetching: Mutex<HashSet<String>>,
+    /// What is to be built, and how slow the machine seemed when the time was last told.
+    told: Mutex<(Tasks, f64)>,
 }
 
 impl Plain {
     pub fn new(estimator: Estimator) -> Plain {
-        Plain { estimator, fetching: Mutex::default() }
+        Plain { estimator, fetching: Mutex::default(), told: Mutex::default() }
     }
 
     /// What there is to do, and how long it will take.
@@ -30,7 +32,26 @@ impl Plain {
         if tasks.unknown() > 0 {
             line += &format!(", {} never timed", tasks.unknown());
         }
+        let slowness = tasks.slowness();
+        *self.told.lock().unwrap_or_else(|e| e.into_inner()) = (tasks, slowness);
         line
+    }
+
+    /// Tells the time again if the machine has turned out much slower or faster.
+    fn correct_estimate(&self, event: &Event) {
+        let (tasks, told) = &mut *self.told.lock().unwrap_or_else(|e| e.into_inner());
+        match event {
+            Event::PackageFinished { package, .. } | Event::PackageFailed { package, .. } => {
+                tasks.end(package)
+            }
+            Event::PackageStarted { .. }
+                if *told > 0.0 && !(0.8..1.25).contains(&(tasks.slowness() / *told)) =>
+            {
+                *told = tasks.slowness();
+                eprintln!("At this machine's speed, about {} left", duration(tasks.left(|_| 0.0)));
+            }
+            _ => {}
+        }
     }
 }
 
@@ -48,6 +69,7 @@ impl Progress for Plain {
             }
             Event::Planned { packages, estimates } => eprintln!("{}", self.planned(packages, estimates)),
             other => {
+                self.correct_estimate(other);
                 if let Some(line) = line(other) {
                     eprintln!("{}", visible(&line));
                 }
