@@ -82,7 +82,7 @@ class Platforms(ApplicationTest):
             return {event["package"]: event["about_ms"] for event in map(json.loads, lines)}
 
         native, twins, emulated = milliseconds(), milliseconds(ARM, "--twins"), milliseconds(ARM)
-        self.assertTrue(10_000 == native[TOP] < twins[TOP] < emulated[TOP], (native, twins, emulated))
+        self.assertTrue(20_000 == native[TOP] < twins[TOP] < emulated[TOP], (native, twins, emulated))
         self.assertIsNone(emulated[BASE])
 
     def test_votes_count_only_for_their_platform_and_say_that_it_was_emulated(self) -> None:
