@@ -116,7 +116,6 @@ impl<'a> Export<'a> {
         output: &'a dyn Report,
     ) -> Result<Export<'a>> {
         let judge = gate.judge()?;
-        gate.judge_all();
         let mut subjects = Vec::new();
         for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
             subjects.push((subject, gate.verdict(&subject.name)));

@@ -297,13 +297,7 @@ impl Proposal {
     }
 
     fn signatures(&self, root: &Root) -> Option<FoundSignatures> {
-        FoundSignatures::read(
-            &self.evidence,
-            &root_directory(root.version),
-            &self.keyring,
-            &self.policy.algorithms,
-        )
-        .ok()
+        self.keyring.open_all(&self.evidence, &root_directory(root.version), &self.policy.algorithms).ok()
     }
 
     fn signers(&self, root: &Root) -> Signers {

@@ -7,7 +7,6 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
-use cairn_trust::directory::DirectoryError;
 use cairn_trust::expiry;
 use cairn_trust::freshness::{self, Candidate};
 use cairn_trust::gate::Gate;
@@ -120,7 +119,7 @@ fn removals(judge: &Judge, next: &Snapshot) -> Vec<Objection> {
     last.entries.iter().filter(is_dropped).map(Objection::removal).collect()
 }
 
-fn unreadable(question: &Question) -> impl FnOnce(DirectoryError) -> Failure {
+fn unreadable<E: std::error::Error>(question: &Question) -> impl FnOnce(E) -> Failure {
     doing(format!("read the signatures of {}", question.name))
 }
 

@@ -87,7 +87,6 @@ pub fn overview(workspace: &Workspace, options: &StatusOptions<'_>) -> Result<Ov
 fn add_verdicts(workspace: &Workspace, overview: &mut Overview, gate: &Gate, names: &[String]) -> Result<()> {
     let [own, other] = [gate, gate.on(workspace.platform().other())];
     for (gate, verdicts) in [(own, &mut overview.verdicts), (other, &mut overview.other_verdicts)] {
-        gate.judge_all();
         for name in gate.recorded().keys() {
             let verdict = gate.verdict(name);
             verdicts.push(verdict.status());

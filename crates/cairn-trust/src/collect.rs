@@ -4,24 +4,24 @@ use crate::bundle::{self, Bundle, DROPPED};
 use crate::directory::{self, DirectoryError, Evidence, Trust};
 use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
-use crate::history::History;
 use crate::inputs;
 use crate::judge::Judge;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use std::collections::BTreeSet;
 use std::sync::Arc;
 
 /// Everything that a client without the tree needs.
 pub fn bundle(gate: &Gate) -> Result<Bundle> {
     let trust = &gate.judge()?.trust;
     let mut bundle = files(trust).map_err(doing("read the signatures"))?;
-    // Snapshots signed by earlier releases did not store these.
+    // The tree knows these, even if they were never stored or have been deleted.
     for subject in gate.platforms().flat_map(Gate::subjects).filter(|subject| subject.image.is_some()) {
         let text = || subject.text.as_bytes().to_vec();
         bundle.files.entry(inputs::path(&subject.definition)).or_insert_with(text);
     }
-    let dropped = String::from_iter(on_rejected_pins(gate)?);
+    // This is for clients whose copy of a base's signatures is out of date.
+    let dropped = trust.texts.keys().filter(|definition| gate.has_rejected_pin(definition));
+    let dropped = String::from_iter(dropped.map(|definition| format!("{definition}\n")));
     bundle.files.insert(DROPPED.to_owned(), dropped.into_bytes());
     Ok(bundle)
 }
@@ -32,7 +32,7 @@ pub fn publication(gate: &Gate) -> Result<(Arc<Bundle>, Gate)> {
     let (judge, bundle) = (gate.judge()?, Arc::new(bundle(gate)?));
     let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
     let client = Judge::open(&Evidence::Bundle(bundle.clone()), Some(judge.trust.known), seen, judge.now);
-    Ok((bundle, Gate::published(client.map_err(|error| Failure::from(&error))?)))
+    Ok((bundle, Gate::preview(client.map_err(|error| Failure::from(&error))?)))
 }
 
 fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
@@ -61,20 +61,4 @@ fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
         );
     }
     Ok(bundle)
-}
-
-/// Lines of [`DROPPED`] for released definitions with a withdrawn or disputed pin, for clients that cannot ask its
-/// publisher. Earlier releases read only names, so a current one is also listed by its package.
-fn on_rejected_pins(gate: &Gate) -> Result<BTreeSet<String>> {
-    let (judge, mut lines) = (gate.judge()?, BTreeSet::new());
-    let current = judge.last_complete().map_or(&[][..], |snapshot| &snapshot.entries);
-    let entries = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
-    for entry in entries.filter(|entry| gate.has_rejected_pin(&entry.definition)) {
-        lines.insert(format!("{}\n", entry.definition));
-        if current.contains(entry) {
-            let prefix = bundle::dropped_prefix(entry.platform.parse().unwrap_or_default());
-            lines.insert(format!("{prefix}{}\n", entry.name));
-        }
-    }
-    Ok(lines)
 }

@@ -20,7 +20,6 @@ use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 /// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare
 /// two publications, and gives no permit.
@@ -30,7 +29,7 @@ impl ClientView {
     /// Fails if the publication lacks the root that `tree` has accepted.
     pub fn open(published: &Evidence, tree: &Judge) -> Result<ClientView> {
         let judge = Judge::open(published, Some(tree.trust.known), None, tree.now);
-        Ok(ClientView(Gate::published(judge.map_err(|error| Failure::from(&error))?)))
+        Ok(ClientView(Gate::preview(judge.map_err(|error| Failure::from(&error))?)))
     }
 
     pub fn judge(&self) -> Result<&Judge> {
@@ -59,7 +58,7 @@ pub fn check(published: &Evidence, gate: &Gate) -> Result<()> {
     if theirs.known != *shared {
         return Err(behind(format!("root {}, which is not in force in the tree", theirs.known.version)));
     }
-    match lacking_snapshot(&theirs, judge) {
+    match lacking_snapshot(theirs, judge) {
         Some(number) => Err(behind(format!("snapshot {number}, which the tree lacks"))),
         None => Ok(()),
     }
@@ -79,12 +78,12 @@ pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
 
 /// Whether the publication lacks a dispute or a withdrawal, or a statement that ends one.
 pub fn lacks_bad_news(published: &Evidence, judge: &Judge) -> bool {
-    judge.bad_news().is_ok_and(|news| !published.lacking(news.files.clone()).files.is_empty())
+    !published.lacking(judge.bad_news()).files.is_empty()
 }
 
 /// The packages of the tree, or of its last release, for which that release has no image that passes.
 pub fn unserved(gate: &Gate) -> Vec<(Name, Platform)> {
-    let release = gate.judge().ok().and_then(Judge::last_complete);
+    let release = gate.judge().ok().and_then(|judge| judge.last_complete());
     let mut packages = Vec::new();
     for side in gate.platforms() {
         let entries = release
@@ -107,7 +106,7 @@ pub fn reason_to_wait(published: &Evidence, gate: &Gate) -> Option<String> {
     if unserved.is_empty() {
         return None;
     }
-    let theirs = Gate::published(open(published, judge)?);
+    let theirs = Gate::preview(open(published, judge)?);
     let (name, platform) =
         unserved.iter().find(|(name, platform)| theirs.on(*platform).verdict(name).is_trusted())?;
     let is_rejected = gate.on(*platform).verdict(name).status().is_rejected();
@@ -126,11 +125,11 @@ pub fn only_urgent_news(published: &Evidence, gate: &Gate) -> Option<Gate> {
         return None;
     }
     check(published, gate).ok()?;
-    let (before, own) = (Gate::published(open(published, judge)?), collect::bundle(gate).ok()?);
+    let (before, own) = (Gate::preview(open(published, judge)?), collect::bundle(gate).ok()?);
     // With all snapshots if possible, else with the pending ones, else with none.
     [0, judge.last_complete()?.number, i64::MAX].into_iter().find_map(|skipped| {
         let news = published.lacking(signatures(&own, skipped));
-        let held = gate.judged_by(&Rc::new(open(&published.with(news), judge)?));
+        let held = gate.judged_by(open(&published.with(news), judge)?);
         let (bundle, after) = collect::publication(&held).ok()?;
         let is_enough = reason_to_wait(&Evidence::Bundle(bundle), gate).is_some();
         (is_enough && keeps_images(&before, &after, gate)).then_some(held)
@@ -186,7 +185,7 @@ fn can_wait(theirs: &Gate, ours: &Gate) -> Option<bool> {
 
 /// Whether the site's snapshot or root is about to expire, and the tree has a later one.
 fn needs_renewal(site: &Judge, tree: &Judge) -> Option<bool> {
-    let (snapshot, Trust { policy, root, .. }) = (site.snapshot().ok()?, &site.trust);
+    let (snapshot, policy, root) = (site.snapshot().ok()?, &site.trust.policy, &site.trust.root);
     let is_enough =
         |one: &&Candidate| one.is_complete || one.signers.len() >= policy.snapshot.threshold as usize;
     let has_snapshot = tree.recent.iter().filter(is_enough).any(|one| one.seen.number > snapshot.number);
@@ -220,8 +219,9 @@ fn roots(evidence: &Evidence) -> Vec<KnownRoot> {
 }
 
 /// The number of their newest complete snapshot, unless the tree has it or a later one.
-fn lacking_snapshot(theirs: &Trust, judge: &Judge) -> Option<i64> {
-    let (snapshot, seen) = History::read(theirs).ok()?.newest()?.clone();
+fn lacking_snapshot(theirs: Trust, judge: &Judge) -> Option<i64> {
+    let theirs = &theirs.with_signatures().ok()?;
+    let (snapshot, seen) = History::of(theirs).ok()?.newest()?.clone();
     let is_as_new = |(_, ours): &(_, SeenSnapshot)| *ours == seen || ours.number > seen.number;
     // After a revocation it may no longer be complete in the tree, although every signature is there.
     let statement = Statement::Snapshot(snapshot);

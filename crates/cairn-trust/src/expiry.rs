@@ -7,6 +7,7 @@ use crate::statement::Snapshot;
 use cairn_core::date::{self, DAY};
 use cairn_core::text::count;
 use cairn_core::tree::Name;
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// How long before its end a root or a key is due for renewal, in seconds.
@@ -80,17 +81,29 @@ pub fn of_trust(trust: &Trust, now: i64) -> Vec<Deadline> {
     all
 }
 
-/// Every deadline, soonest first. Of votes, only those for images that the gate has judged so far.
+/// Every deadline, soonest first.
 pub fn all(gate: &Gate) -> Vec<Deadline> {
+    below(gate, gate.recorded().keys())
+}
+
+/// The same, but of votes only those that these packages and their inputs need.
+pub fn below<'a>(gate: &'a Gate, names: impl IntoIterator<Item = &'a Name>) -> Vec<Deadline> {
     let Ok(judge) = gate.judge() else { return Vec::new() };
     let (policy, now) = (&judge.trust.policy, judge.now);
     let mut all = of_trust(&judge.trust, now);
     all.extend(judge.last_complete().map(|snapshot| of_snapshot(snapshot, policy, now)));
-    let oldest_needed = gate.judged().into_iter().filter_map(|(name, verdict)| {
+    let (mut needed, mut next) = (BTreeSet::new(), Vec::from_iter(names));
+    while let Some(name) = next.pop() {
+        if needed.insert(name) {
+            next.extend(gate.subject(name).into_iter().flat_map(|subject| subject.needs.keys()));
+        }
+    }
+    let oldest_needed = needed.into_iter().filter_map(|name| {
+        let verdict = gate.verdict(name);
         let mut times: Vec<i64> = verdict.tally.votes.iter().map(|vote| vote.said.timestamp).collect();
         times.sort_unstable();
         let spare = times.len().checked_sub(policy.group(name.group()).reproducers as usize)?;
-        Some((*times.get(spare)?, name))
+        Some((*times.get(spare)?, name.clone()))
     });
     if let Some((signed, name)) = oldest_needed.min() {
         let days = policy.maximum_age.signature_days;

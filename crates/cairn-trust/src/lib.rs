@@ -1,46 +1,26 @@
-//! Counts people, not keys.
+//! The verdict as a team's clone needs it: for the packages of a tree, and before something is signed or published.
 //!
-//! ```text
-//! trust/policy.toml ─┐
-//! trust/keys/*/      ├─ roots: k of n people vouch for these files
-//!                    ▼
-//! signatures/…/*.sig ──> envelope: which key, over which bytes ──> statement: what it says
-//!                                                                      │
-//! (image, definition) ─────────────────────────────> quorum ──> Verified or Refusal
-//! ```
-//!
-//! [`quorum::decide`] is pure: no file, no clock, no network. [`judge::Judge`] adds the newest
-//! snapshot, and [`gate::Gate`] every image below. Whatever takes, pins or publishes an image needs a
-//! [`gate::Permit`], which only the gate makes. Everything else in this crate reads their input,
-//! and refuses what two readers could understand in two ways.
+//! The verdicts themselves are those of `cairn-rules`, on what `cairn-evidence` has read. Their modules are
+//! re-exported here, so that the other crates need only this one.
 #![forbid(unsafe_code)]
 
 pub mod authority;
-pub mod bundle;
 pub mod collect;
 pub mod decided;
 pub mod destination;
-pub mod directory;
-pub mod envelope;
 pub mod expiry;
-pub mod freshness;
-pub mod gate;
-pub mod history;
-pub mod index;
 pub mod inputs;
-pub mod judge;
-mod lock;
 pub mod near_miss;
-pub mod past;
-pub mod people;
-pub mod pins;
 pub mod policy;
-pub mod publisher;
-pub mod quorum;
-pub mod roots;
-pub mod statement;
 pub mod subject;
-pub mod toml;
-pub mod trust_state;
-pub mod verdict;
-pub mod withdrawals;
+
+pub use cairn_evidence::{
+    bundle, directory, envelope, gate, index, judge, pins, publisher, statement, trust_state, upgrade,
+};
+pub use cairn_rules::{Fault, freshness, past, people, quorum, roots, toml, verdict, withdrawals};
+
+/// What was released.
+pub mod history {
+    pub use cairn_evidence::upgrade::drops;
+    pub use cairn_rules::history::*;
+}

@@ -15,7 +15,8 @@ const FEW: usize = 12;
 /// The difference from a definition that somebody signed, if that is all; `None` if this one
 /// is signed, or none is.
 pub fn why(trust: &Trust, package: &Package, subject: &Subject) -> Option<String> {
-    let names = trust.signed_definitions(&subject.name).ok()?;
+    let own = trust.definitions.keys().filter(|(_, name)| *name == subject.name);
+    let names = Vec::from_iter(own.map(|(definition, _)| *definition));
     if names.is_empty() || names.contains(&subject.definition) {
         return None;
     }

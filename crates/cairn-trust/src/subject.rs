@@ -1,44 +1,49 @@
 //! What a signature or a verification is about: packages, as the tree has them now.
 
-use crate::quorum::Question;
+use crate::gate::Opened;
+use crate::pins::Pin;
+use crate::trust_state::StateFile;
 use cairn_core::digest::Digest;
 use cairn_core::digests::Digests;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::graph;
 use cairn_core::layout;
-use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
+use cairn_rules::subject::Packages;
+pub use cairn_rules::subject::Subject;
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::path::Path;
 
-/// One package of the tree, with the image that `digests/` records for it.
-#[derive(Debug, Clone)]
-pub struct Subject {
-    pub name: Name,
-    pub version: String,
-    pub definition: Digest,
-    /// `None`: nobody has recorded one.
-    pub image: Option<Digest>,
-    /// The images that its definition digest names.
-    pub needs: BTreeMap<Name, Digest>,
-    pub platform: Platform,
-    /// What the definition digest is the hash of.
-    pub text: Arc<str>,
+/// A tree as one platform sees it.
+pub struct Side<'a> {
+    pub tree: &'a Tree,
+    pub digests: &'a Digests,
+    /// A package inherits the worst verdict of the images that it pins.
+    pub pins: BTreeMap<Name, Vec<Pin>>,
 }
 
-impl Subject {
-    /// Is `image` what this definition gives?
-    pub fn question(&self, image: Digest, now: i64) -> Question {
-        Question {
-            name: self.name.clone(),
-            version: self.version.clone(),
-            definition: self.definition,
-            image,
-            platform: self.platform.to_string(),
-            now,
-            named: Vec::new(),
-        }
+/// Reads the evidence of the tree at `root`, and remembers in `state` what was accepted.
+pub fn open(root: &Path, [amd64, arm64]: [Side<'_>; 2], state: &StateFile, now: i64) -> Result<Opened> {
+    // A fault in the definitions for arm64 leaves those images without a subject, and amd64's as they are.
+    let packages = [
+        amd64.packages(all(amd64.tree, amd64.digests)?),
+        arm64.packages(all(arm64.tree, arm64.digests).unwrap_or_default()),
+    ];
+    Opened::tree(root, packages, [amd64.pins, arm64.pins], state, now)
+}
+
+impl Side<'_> {
+    fn packages(&self, subjects: Vec<Subject>) -> Packages {
+        let Side { tree, digests, .. } = self;
+        let names = tree.packages.keys().chain(tree.broken.keys());
+        let recorded = names.filter_map(|name| Some((name.clone(), digests.get(name)?.image))).collect();
+        let mut packages = Packages::new(subjects, recorded);
+        packages.unrecorded_input.extend(tree.packages.values().filter_map(|package| {
+            let input = package.dependencies().into_iter().find(|input| digests.get(input).is_none())?;
+            Some((package.name.clone(), input.clone()))
+        }));
+        packages
     }
 }
 

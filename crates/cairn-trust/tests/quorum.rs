@@ -6,14 +6,14 @@ mod support;
 use cairn_core::digest::Digest;
 use cairn_core::layout::tag;
 use cairn_trust::people::{People, Person};
-use cairn_trust::quorum::{Dissent, Ignored, Rules, Signed, decide, objections};
+use cairn_trust::quorum::{Dissent, Rules, Signed, decide, objections};
 use cairn_trust::statement::{Host, Opinion, Reproducer, Reproduction, Statement};
 use support::*;
 
 #[test]
 fn two_people_are_enough_where_two_are_asked_for() {
     let verified = ask(TWO, [vote(0), vote(20)]).expect("trusted");
-    let voters: Vec<_> = verified.tally().votes.iter().map(|v| v.person.as_str()).collect();
+    let voters: Vec<_> = verified.votes.iter().map(|v| v.person.as_str()).collect();
     assert_eq!(voters, ["p0", "p2"]);
 }
 
@@ -34,7 +34,7 @@ fn a_machine_is_never_a_vote() {
 #[test]
 fn an_unknown_key_changes_nothing() {
     let refusal = refused(ask(TWO, [vote(0), vote(77)]), "1 of 2 reproducers");
-    assert!(refusal.tally.ignored.contains(&("77.sig".into(), Ignored::UnknownKey)));
+    assert!(refusal.tally.ignored.contains(&("77.sig".into(), "nobody in trust/keys has this key".into())));
     refused(ask(TWO, [vote(0), other_image(77)]), "1 of 2 reproducers");
     ask(TWO, [vote(0), vote(20), other_image(77)]).expect("a stranger cannot raise an alarm");
 }
@@ -149,7 +149,12 @@ fn an_author_does_not_review_his_own_work() {
     ];
     let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
     let refusal = refused(decide(&question(), &own, rules), "0 of 1 reviewers");
-    assert!(refusal.tally.ignored.contains(&("1.sig".into(), Ignored::OwnWork("p0".into()))));
+    assert!(
+        refusal
+            .tally
+            .ignored
+            .contains(&("1.sig".into(), "p0 proposed this definition and cannot review it".into()))
+    );
     // Nor when the review is read before the proposal.
     let mut turned = own.to_vec();
     turned.reverse();

@@ -18,9 +18,10 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::{Name, Tree};
 use cairn_sign::policy::Proposal;
 use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::{Gate, Opened, Side};
+use cairn_trust::gate::Gate;
+use cairn_trust::subject::{self, Side};
 use cairn_trust::trust_state::StateFile;
-use cairn_trust::{destination, expiry};
+use cairn_trust::{destination, expiry, upgrade};
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
@@ -52,7 +53,7 @@ impl Workspace {
         let [amd64, arm64] = sides.map(|(tree, digests)| {
             verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
         });
-        let opened = Opened::tree(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
+        let opened = subject::open(self.root()?, [amd64?, arm64?], &self.state()?, now()?)?;
         // The current publishers have just been asked, and any trouble with them has been reported.
         let download = Download::IfMissing.unless(download == Download::Never);
         let quietly = Publishers { download, report: &|_: &str| {}, ..from };
@@ -128,16 +129,18 @@ impl Workspace {
     fn state_file(&self) -> Result<StateFile> {
         let in_store = self.store()?.home().join("trust.json");
         if self.options.home.is_some() {
-            return Ok(StateFile::at(in_store, None));
+            return Ok(StateFile::at(in_store));
         }
         let given = std::env::var_os("XDG_STATE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
         let state = given.or_else(|| std::env::home_dir().map(|home| home.join(".local/state")));
         Ok(match state.map(|state| state.join("cairn")) {
             Some(directory) if DirBuilder::new().recursive(true).mode(0o700).create(&directory).is_ok() => {
-                StateFile::at(directory.join("trust.json"), Some(in_store))
+                let state = StateFile::at(directory.join("trust.json"));
+                upgrade::move_state(&in_store, &state)?;
+                state
             }
             // Without a home that can be written to, the store is the only place there is.
-            _ => StateFile::at(in_store, None),
+            _ => StateFile::at(in_store),
         })
     }
 
@@ -152,8 +155,11 @@ impl Workspace {
 
     /// Warns of all that is due for renewal and has not expired yet.
     pub fn warn_of_expiry(&self, gate: &Gate) {
-        for deadline in expiry::all(gate).iter().filter(|deadline| deadline.is_due && deadline.days_left >= 0)
-        {
+        self.warn_of(&expiry::all(gate));
+    }
+
+    pub fn warn_of(&self, deadlines: &[expiry::Deadline]) {
+        for deadline in deadlines.iter().filter(|deadline| deadline.is_due && deadline.days_left >= 0) {
             self.ui.warn(&format!("{deadline}; cairn status tells the team how to renew it"));
         }
     }

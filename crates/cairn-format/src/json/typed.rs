@@ -1,4 +1,4 @@
-//! serde for documents that are neither hashed nor signed. They still pass the strict reader and the one writer.
+//! serde for documents that are not part of an image. They still pass the strict reader and the one writer.
 
 use super::Value;
 use serde::Serialize;

@@ -10,7 +10,6 @@ use cairn_trust::verdict::Status::*;
 fn a_good_release_gets_a_permit_for_its_own_image() {
     let team = Team::released();
     for gate in [team.gate(), team.client()] {
-        gate.judge_all();
         let permit = gate.permit(&name(TOP), Accept::Trusted).expect("a permit");
         assert_eq!((permit.image(), permit.subject().name.as_str()), (image("top 1"), TOP));
         assert_verdict(permit.verdict(), Trusted, "rebuilt by ada, bob");

@@ -30,6 +30,17 @@ fn an_expired_snapshot_refuses_current_and_older_images() {
 }
 
 #[test]
+fn an_abandoned_draft_does_not_make_an_expiry_look_like_an_attack() {
+    let mut team = Team::released();
+    for earlier in 1..=4 {
+        team.sign_snapshot(&["eve"], Snapshot { created: team.now - earlier, ..team.snapshot(1) });
+    }
+    team.remembering();
+    team.now += 31 * DAY;
+    assert_eq!(team.remembering().verdict(&name(BASE)).reasons, ["snapshot 1: it expired"]);
+}
+
+#[test]
 fn a_pending_snapshot_neither_stops_a_release_nor_makes_one() {
     let mut team = Team::released();
     team.sign_snapshot(&["ada"], team.snapshot(2));

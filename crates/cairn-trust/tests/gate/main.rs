@@ -13,3 +13,4 @@ mod podman;
 mod published;
 mod removed;
 mod team;
+mod unsigned;

@@ -78,6 +78,14 @@ fn a_site_can_take_back_neither_a_snapshot_nor_a_dispute() {
 }
 
 #[test]
+fn a_preview_of_a_publication_gives_no_permit() {
+    let (_, preview) = cairn_trust::collect::publication(&Team::released().gate()).expect("a bundle");
+    assert_eq!(statuses(&preview), [Trusted; 2]);
+    assert!(preview.permit(&name(TOP), Accept::Unvouched).is_err());
+    assert!(preview.judge_pin(&name(TOP), "a", image("top 1"), || None).permit(Accept::Unvouched).is_err());
+}
+
+#[test]
 fn images_that_name_each_other_as_inputs_are_refused() {
     let team = Team::new().with_packages();
     let (base, top) = (team.subject(BASE), team.subject(TOP));

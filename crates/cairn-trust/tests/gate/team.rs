@@ -10,14 +10,14 @@ use cairn_core::platform::Platform;
 use cairn_core::tree::{Name, StatCache, Tree};
 use cairn_trust::bundle::Bundle;
 use cairn_trust::directory::{self, Evidence, TrustFiles, WITHDRAWALS, signature_directory};
-use cairn_trust::gate::{Bases, Gate, Opened, Side};
+use cairn_trust::gate::{Bases, Gate, Opened};
 use cairn_trust::pins::Pin;
 use cairn_trust::publisher::Publisher;
 use cairn_trust::statement::{
     Dispute, Entry, Host, Objection, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot,
     Statement, Withdrawal,
 };
-use cairn_trust::subject::{self, Subject};
+use cairn_trust::subject::{self, Side, Subject};
 use cairn_trust::trust_state::StateFile;
 use cairn_trust::verdict::{Status, Verdict};
 use cairn_trust::{collect, decided, inputs, judge};
@@ -372,7 +372,7 @@ impl Team {
     fn open(&self, state: PathBuf) -> Result<Opened> {
         let loaded = Platform::ALL.map(|platform| self.load(platform));
         let sides = loaded.each_ref().map(|(tree, digests)| Side { tree, digests, pins: self.pins.clone() });
-        Opened::tree(&self.path(""), sides, &StateFile::at(state, None), self.now)
+        subject::open(&self.path(""), sides, &StateFile::at(state), self.now)
     }
 
     /// Opens the tree on a machine that has never seen it.

@@ -4,7 +4,7 @@
 use cairn_core::digest::Digest;
 use cairn_trust::people::{People, Person};
 use cairn_trust::policy::Policy;
-use cairn_trust::quorum::{Question, Reason, Refusal, Rules, Signed, Verified, decide};
+use cairn_trust::quorum::{Question, Reason, Refusal, Rules, Signed, Tally, decide};
 use cairn_trust::statement::{Dispute, Host, Opinion, Reproducer, Reproduction, Settlement, Statement};
 
 pub const NOW: i64 = 1_795_305_600;
@@ -105,7 +105,7 @@ pub fn read_by_two() -> Vec<Signed> {
 
 pub const TWO: &str = "maintainers=1\nreviewers=1\nreproducers=2";
 
-pub fn ask(group: &str, extra: impl IntoIterator<Item = Signed>) -> Result<Verified, Refusal> {
+pub fn ask(group: &str, extra: impl IntoIterator<Item = Signed>) -> Result<Tally, Refusal> {
     let people = people();
     let policy = policy(group, &people);
     let all: Vec<_> = read_by_two().into_iter().chain(extra).collect();
@@ -117,7 +117,7 @@ pub fn ask(group: &str, extra: impl IntoIterator<Item = Signed>) -> Result<Verif
 }
 
 #[track_caller]
-pub fn refused(result: Result<Verified, Refusal>, part: &str) -> Refusal {
+pub fn refused(result: Result<Tally, Refusal>, part: &str) -> Refusal {
     let refusal = result.expect_err("must be refused");
     let text: Vec<_> = refusal.reasons.iter().map(Reason::to_string).collect();
     assert!(text.iter().any(|t| t.contains(part)), "{text:?} lacks {part}");

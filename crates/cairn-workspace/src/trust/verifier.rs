@@ -142,8 +142,7 @@ impl Verifier<'_> {
 
     fn signed_name(&self, image: &Reference) -> Result<Name> {
         let text = &image.repository;
-        let mut known =
-            self.gate.judge().ok().and_then(|judge| judge.trust.signed_packages().ok()).unwrap_or_default();
+        let mut known = self.gate.judge().map(|judge| judge.trust.signed_packages()).unwrap_or_default();
         known.extend(self.gate.recorded().keys().cloned());
         let readings = image.readings().into_iter().map(|(_, name)| name);
         let after_host = readings.min_by_key(|name| !known.contains(name));

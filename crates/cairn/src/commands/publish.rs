@@ -23,7 +23,6 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
         args.repository.as_deref().filter(|text| !text.is_empty()).map(Repository::parse).transpose()?;
     let published = evidence::published(&args.dir);
     let gate = workspace.catch_up(workspace.gate()?, &published)?;
-    gate.judge_all();
     if let Some(why) = destination::reason_to_wait(&published, &gate) {
         confirm_lockout(&why, args.consent, output)?;
     }

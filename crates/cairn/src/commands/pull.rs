@@ -39,7 +39,7 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
                 permit.image(),
             ));
         }
-        workspace.warn_of_expiry(&verifier.gate);
+        workspace.warn_of(&cairn_trust::expiry::below(&verifier.gate, &names));
     }
     if let Some(file) = &args.output {
         // `pull` was released as writing through a link, where the other commands replace it.

@@ -47,7 +47,6 @@ pub fn run(workspace: &Workspace, args: &args::Review, output: Output) -> Result
 
 impl Reading<'_> {
     fn all(&self, gate: &Gate, only_due: bool) -> Result<()> {
-        gate.judge_all();
         let mut subjects = reviews::unsigned_by(gate, self.person);
         if only_due || self.person.is_none() {
             subjects.retain(|one| reviews::lacks_proposal(gate, one) || reviews::lacks_review(gate, one));

@@ -16,7 +16,7 @@ use cairn_trust::authority::Purpose;
 use cairn_trust::index::Images;
 use cairn_trust::quorum::Tally;
 use cairn_trust::verdict::{Status, Verdict};
-use cairn_trust::{near_miss, subject};
+use cairn_trust::{expiry, near_miss, subject};
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::{Judged, Verifier};
 use serde_json::json;
@@ -56,6 +56,7 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
         }
         let wanted = wanted(&verifier, &images)?;
         let is_summary = may_abridge && !args.all && images.is_empty() && wanted.len() > MOST_IN_FULL;
+        let deadlines = expiry::below(&verifier.gate, wanted.iter().map(|judged| &judged.name));
         let mut answers = Vec::new();
         for judged in wanted {
             let answer = answer(&verifier, workspace.store()?, judged, !is_summary);
@@ -80,7 +81,7 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
             let impact = Impact::of(workspace, &verifier.gate, Vec::new())?;
             impact.iter().flat_map(impact_lines).for_each(|line| output.note(&line));
         }
-        workspace.warn_of_expiry(&verifier.gate);
+        workspace.warn_of(&deadlines);
     }
     if refused.is_empty() {
         return Ok(());
@@ -145,7 +146,6 @@ fn wanted(verifier: &Verifier<'_>, images: &[Reference]) -> Result<Vec<Judged>> 
                 None => Failure::new(Kind::Untrusted, "the publisher has no snapshot that lists an image"),
             });
         }
-        gate.judge_all();
         asked.extend(gate.recorded().keys().map(|name| verifier.judge_current(name.clone())));
     }
     let places: BTreeMap<&Name, usize> =

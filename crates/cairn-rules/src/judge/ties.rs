@@ -1,0 +1,143 @@
+//! A dispute follows the image's digest. Editing a comment or renaming the package gives a new definition, but
+//! the objections to the old one still count against the same bytes.
+
+use super::{Judge, entry};
+use crate::history::listed;
+use crate::ledger::Ledger;
+use crate::prelude::*;
+use crate::quorum::{self, Question};
+use crate::statement::{Objection, Snapshot, Statement};
+
+/// By image and platform, then by definition and its package, if that is known. It holds only definitions that
+/// somebody may have objected to.
+pub type Ties = BTreeMap<(Digest, String), BTreeMap<(Digest, Option<Name>), Tie>>;
+
+/// What ties an image to a definition.
+#[derive(Debug, Default, Clone, Copy)]
+pub struct Tie {
+    /// A complete snapshot lists the two together.
+    is_listed: bool,
+    /// A dispute or a snapshot objects, and not merely a vote for another image.
+    is_accused: bool,
+}
+
+impl Tie {
+    /// Whether the definition's objections count against the image elsewhere. `is_released` is about the definition
+    /// in question. A line in `digests/` that was merely out of date must not condemn the release that it is from.
+    fn carries(self, has_vote: bool, is_released: bool) -> bool {
+        has_vote || self.is_accused && (self.is_listed || !is_released)
+    }
+}
+
+pub fn find<'a>(ledger: &Ledger, named: &[Objection], releases: impl Iterator<Item = &'a Snapshot>) -> Ties {
+    let (mut ties, mut accused, mut voted) = (Ties::new(), BTreeSet::new(), BTreeMap::new());
+    let mut tie = |image, platform: &String, definition, is_listed, is_accused| {
+        let tie = ties.entry((image, platform.clone())).or_default().entry(definition).or_default();
+        tie.is_listed |= is_listed;
+        tie.is_accused |= is_accused;
+    };
+    let unreadable = ledger.definitions.iter().filter(|(_, found)| found.is_err());
+    let mut doubted: BTreeSet<Digest> = unreadable.map(|((definition, _), _)| *definition).collect();
+    for ((definition, name), signed) in ledger.statements() {
+        match &signed.statement {
+            Statement::Dispute(said) if said.definition == *definition && ledger.people.stands(signed) => {
+                accused.insert(*definition);
+                tie(said.expected, &said.platform, (*definition, Some(name.clone())), false, true);
+            }
+            Statement::Reproduction(vote) if *voted.entry(definition).or_insert(vote.image) != vote.image => {
+                doubted.insert(*definition);
+            }
+            Statement::Settlement(_) => drop(doubted.insert(*definition)),
+            _ => {}
+        }
+    }
+    for one in named.iter().filter(|one| one.withdrawn_image().is_none()) {
+        accused.insert(one.definition());
+        if let Objection::DisputedImage { definition, platform, image } = one {
+            // The name is not taken from the definition's text, which a site could leave out.
+            let name = ledger
+                .definitions
+                .keys()
+                .find(|(other, _)| other == definition)
+                .map(|(_, name)| name.clone());
+            tie(*image, platform, (*definition, name), false, true);
+        }
+    }
+    for entry in releases.flat_map(|one| &one.entries) {
+        let is_accused = accused.contains(&entry.definition);
+        if is_accused || doubted.contains(&entry.definition) {
+            tie(entry.image, &entry.platform, (entry.definition, entry.name.parse().ok()), true, is_accused);
+        }
+    }
+    ties
+}
+
+impl Judge {
+    /// Each definition under which the image is disputed, with the reason. The one in question comes first.
+    pub fn disputed(&self, question: &Question) -> Result<Vec<(Question, String)>, Fault> {
+        self.only_disputed([vec![self.with_objections(question.clone())], self.related(question)?].concat())
+    }
+
+    /// The same without the definition in question.
+    pub fn disputed_elsewhere(&self, question: &Question) -> Result<Vec<(Question, String)>, Fault> {
+        self.only_disputed(self.related(question)?)
+    }
+
+    /// The same image under each other definition whose objections count against it, whether settled or not.
+    pub fn related(&self, question: &Question) -> Result<Vec<Question>, Fault> {
+        let Question { image, platform, .. } = question;
+        let Some(ties) = self.ties.get(&(*image, platform.clone())) else { return Ok(Vec::new()) };
+        let is_released =
+            self.releases().any(|one| listed(one, &question.name, platform) == Some(&entry(question)));
+        let mut related = Vec::new();
+        for ((definition, name), tie) in ties.iter().filter(|((other, _), _)| *other != question.definition) {
+            let name = name.as_ref().unwrap_or(&question.name).clone();
+            let has_vote = self.ledger.about(&name, *definition)?.signed.iter().any(|signed| {
+                matches!(&signed.statement, Statement::Reproduction(vote) if (vote.definition, vote.image) == (*definition, *image))
+            });
+            if tie.carries(has_vote, is_released) {
+                related.push(self.with_objections(Question {
+                    name,
+                    definition: *definition,
+                    ..question.clone()
+                }));
+            }
+        }
+        related.dedup();
+        Ok(related)
+    }
+
+    fn only_disputed(&self, questions: Vec<Question>) -> Result<Vec<(Question, String)>, Fault> {
+        let mut disputed = Vec::new();
+        for question in questions {
+            let found = self.ledger.about(&question.name, question.definition)?;
+            disputed.extend(
+                quorum::disputed(&question, &found.signed, self.ledger.rules()).map(|why| (question, why)),
+            );
+        }
+        Ok(disputed)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_dispute_follows_the_image_unless_digests_were_only_out_of_date() {
+        for (facts, carries) in [
+            ("accused", true),
+            ("accused voted released", true),
+            ("accused listed released", true),
+            ("listed voted", true),
+            // Somebody built a changed definition before its new digest was recorded.
+            ("accused released", false),
+            // A snapshot paired the old digest with a new definition, and the votes are for the new digest.
+            ("listed", false),
+        ] {
+            let has = |fact| facts.contains(fact);
+            let tie = Tie { is_listed: has("listed"), is_accused: has("accused") };
+            assert_eq!(tie.carries(has("voted"), has("released")), carries, "{facts}");
+        }
+    }
+}

@@ -1,0 +1,258 @@
+//! Taking statements in one by one, then counting what was taken.
+
+use super::objections::{Dissent, Objections, Said};
+use super::{CLOCK_SLACK, Question, Reason, Rules, Signed, Tally, Vote};
+use crate::ledger::FoundSignatures;
+use crate::people::{Key, KeyKind, People, Person, Role};
+use crate::policy::Policy;
+use crate::prelude::*;
+use crate::statement::{Objection, Opinion, Reproducer, Reproduction, Statement};
+use cairn_format::name::tag;
+use core::cmp::Reverse;
+
+/// Takes in every statement; what does not count is in [`Tally::ignored`].
+pub fn all<'a>(question: &'a Question, signed: &[Signed], rules: Rules<'a>) -> Count<'a> {
+    let mut count = Count {
+        question,
+        rules,
+        tally: Tally::default(),
+        objections: Objections::default(),
+        reviews: Vec::new(),
+    };
+    for one in signed {
+        if let Err(why) = count.take(one) {
+            count.tally.ignored.push((one.source.clone(), why));
+        }
+    }
+    count.lost(signed);
+    count
+}
+
+/// Why a statement does not count.
+type Ignored = String;
+
+pub struct Count<'a> {
+    question: &'a Question,
+    rules: Rules<'a>,
+    tally: Tally,
+    pub(super) objections: Objections,
+    /// Where found, and by whom: judged when every author is known.
+    reviews: Vec<(String, String)>,
+}
+
+impl Count<'_> {
+    /// Takes one statement in, or says why it does not count.
+    fn take(&mut self, one: &Signed) -> Result<(), Ignored> {
+        let (person, key) =
+            self.rules.people.owner(&one.fingerprint).ok_or("nobody in trust/keys has this key")?;
+        match &one.statement {
+            Statement::Reproduction(said) => {
+                self.valid(one, person, key, said.timestamp)?;
+                self.reproduction(one, person, said)?;
+            }
+            Statement::Dispute(said) => {
+                self.valid(one, person, key, said.timestamp)?;
+                self.is_heard(person, &said.definition, &said.platform)?;
+                self.object(one, person, said.got, true, said.timestamp);
+            }
+            Statement::Settlement(said) => {
+                self.valid(one, person, key, said.timestamp)?;
+                self.same(&said.definition, &said.platform)?;
+                needs(person, Role::Root)?;
+                self.objections.settle(&person.id, said);
+            }
+            Statement::Maintainer(said) => {
+                self.opinion(one, person, key, said).and(needs(person, Role::Maintainer))?;
+                self.tally.maintainers.insert(person.id.clone());
+            }
+            Statement::Review(said) => {
+                self.opinion(one, person, key, said).and(needs(person, Role::Reviewer))?;
+                self.reviews.push((one.source.clone(), person.id.clone()));
+            }
+            Statement::Snapshot(_) => return about("the whole set"),
+            Statement::Set(_) => return about("a set, which belongs in signatures/sets"),
+            Statement::Withdrawal(_) | Statement::Reinstatement(_) => {
+                return about("a withdrawal, which belongs in signatures/withdrawals");
+            }
+            Statement::Root(_) => return about("the policy"),
+        }
+        Ok(())
+    }
+
+    /// Objections that the newest snapshot names and whose files are gone. Where the file is
+    /// there, it says itself whether it counts.
+    fn lost(&mut self, signed: &[Signed]) {
+        let owner = |s: &Signed| Some(self.rules.people.owner(&s.fingerprint)?.0.id.as_str());
+        let here: BTreeSet<_> = signed.iter().filter_map(|s| Some((owner(s)?, s.digest))).collect();
+        for named in &self.question.named {
+            let Objection::Dissent { definition, platform, person, statement } = named else { continue };
+            let (person, statement) = (person.clone(), *statement);
+            let ours = self.same(definition, platform).is_ok();
+            let counts = ours && self.rules.people.may_object(&person, &statement);
+            if counts && !here.contains(&(person.as_str(), statement)) {
+                self.objections.raise(Dissent { person, statement, said: None });
+            }
+        }
+    }
+
+    /// Rule 1: the key counts, and did when it signed.
+    fn valid(&self, one: &Signed, person: &Person, key: &Key, at: i64) -> Result<(), Ignored> {
+        // The date in a statement is the signer's word, and a thief can backdate. So a revocation ignores it.
+        if let Some(revoked) = key.revoked.filter(|_| !key.covers(&one.digest)) {
+            return Err(format!("{}'s key was revoked on {}", person.id, date::show(revoked.0)));
+        }
+        // A vote that is dated ahead would outlast the maximum age.
+        if at > self.question.now.saturating_add(CLOCK_SLACK) {
+            return Err(format!("signed in the future ({})", date::show(at)));
+        }
+        if at < key.not_before.0 || at >= key.not_after.0 {
+            return Err(format!("signed on {}, outside the days of {}'s key", date::show(at), person.id));
+        }
+        Ok(())
+    }
+
+    fn same(&self, definition: &Digest, platform: &str) -> Result<(), Ignored> {
+        if *definition != self.question.definition {
+            return about(&format!("definition {definition}"));
+        }
+        if platform != self.question.platform {
+            return about(&format!("platform {platform}"));
+        }
+        Ok(())
+    }
+
+    fn opinion(&self, one: &Signed, person: &Person, key: &Key, said: &Opinion) -> Result<(), Ignored> {
+        self.valid(one, person, key, said.timestamp)?;
+        if said.name != self.question.name.as_str() {
+            return about(&said.name);
+        }
+        self.same(&said.definition, &self.question.platform)
+    }
+
+    /// Rule 2: whose result is heard.
+    fn is_heard(&self, person: &Person, definition: &Digest, platform: &str) -> Result<(), Ignored> {
+        self.same(definition, platform)?;
+        needs(person, Role::Machine).or(needs(person, Role::Reproducer))
+    }
+
+    fn object(&mut self, one: &Signed, person: &Person, got: Digest, disputes: bool, timestamp: i64) {
+        let (person, statement) = (person.id.clone(), one.digest);
+        let said = Some(Said { got, disputes, timestamp });
+        self.objections.raise(Dissent { person, statement, said });
+    }
+
+    fn reproduction(&mut self, one: &Signed, person: &Person, said: &Reproduction) -> Result<(), Ignored> {
+        self.is_heard(person, &said.definition, &said.platform)?;
+        let question = self.question;
+        if said.image != question.image {
+            // An alarm has no age: whoever got something else once has got it.
+            self.object(one, person, said.image, false, said.timestamp);
+            return about(&format!("image {}", said.image));
+        }
+        // Older votes have the version itself after the colon, even if that is not a valid tag.
+        let version = if question.version.is_empty() { "latest" } else { question.version.as_str() };
+        let references = [tag(version).as_str(), version]
+            .map(|tag| format!("{}/{}:{tag}", self.rules.policy.repository, question.name));
+        if said.name != question.name.as_str()
+            || said.version != question.version
+            || !references.contains(&said.reference)
+        {
+            return about(&format!("{} {}", said.reference, said.version));
+        }
+        let age = i64::from(self.rules.policy.maximum_age.signature_days) * DAY;
+        if question.now.saturating_sub(said.timestamp) > age {
+            return Err(format!("signed on {}: older than the policy allows", date::show(said.timestamp)));
+        }
+        // A machine's key lies unattended, so it may raise an alarm but never stand in for a person.
+        if person.is_machine() || said.role == Reproducer::Machine {
+            self.tally.machines.push(person.id.clone());
+            return Ok(());
+        }
+        let (fingerprint, organisation) = (one.fingerprint.clone(), person.organisation.clone());
+        let vote = Vote { person: person.id.clone(), organisation, fingerprint, said: said.clone() };
+        self.tally.all_votes.push((one.source.clone(), vote));
+        Ok(())
+    }
+
+    /// Rules 2 to 6 over what was taken in.
+    pub fn answer(self) -> (Vec<Reason>, Tally) {
+        let Count { question, rules, mut tally, objections, reviews } = self;
+        // Of two at one second, the lower fingerprint and engine win, so that the order of files decides nothing.
+        tally.all_votes.sort_by_cached_key(|(_, vote)| {
+            (
+                vote.person.clone(),
+                Reverse(vote.said.timestamp),
+                vote.fingerprint.clone(),
+                vote.said.host.engine.clone(),
+            )
+        });
+        for (source, vote) in &tally.all_votes {
+            match tally.votes.last().filter(|newest| newest.person == vote.person) {
+                None => tally.votes.push(vote.clone()),
+                // The same vote, signed singly and in a set.
+                Some(newest) if newest == vote => {}
+                Some(_) => {
+                    tally.ignored.push((source.clone(), format!("{} has a newer statement", vote.person)))
+                }
+            }
+        }
+        for (source, person) in reviews {
+            if tally.maintainers.contains(&person) {
+                tally
+                    .ignored
+                    .push((source, format!("{person} proposed this definition and cannot review it")));
+            } else {
+                tally.reviewers.insert(person);
+            }
+        }
+        let against = objections.against(question, rules).map(Reason::Disagreement);
+        (against.into_iter().chain(tally.too_few(rules.policy, question.name.group())).collect(), tally)
+    }
+}
+
+impl Tally {
+    /// The key and the file of each person's newest vote among those that podman can read: single OpenPGP signatures.
+    pub(crate) fn for_podman(&self, found: &FoundSignatures, people: &People) -> (Vec<String>, Vec<Vec<u8>>) {
+        let is_openpgp = |vote: &Vote| {
+            people.owner(&vote.fingerprint).is_some_and(|(_, key)| key.kind == KeyKind::Openpgp)
+        };
+        let readable = self.all_votes.iter().filter(|(_, vote)| is_openpgp(vote));
+        let mut files: Vec<_> =
+            readable.filter_map(|(source, vote)| Some((vote, found.files.get(source)?))).collect();
+        files.dedup_by_key(|(vote, _)| vote.person.clone());
+        files.into_iter().map(|(vote, file)| (vote.fingerprint.clone(), file.clone())).unzip()
+    }
+
+    /// Every number that does not reach the group's threshold.
+    pub fn too_few(&self, policy: &Policy, group: &str) -> Vec<Reason> {
+        let votes = &self.votes;
+        let distinct = |fact: fn(&Vote) -> &str| {
+            let values: BTreeSet<&str> = votes.iter().map(fact).filter(|value| !value.is_empty()).collect();
+            values.len()
+        };
+        let group = policy.group(group);
+        let rules = [
+            ("reproducers", votes.len(), group.reproducers),
+            ("organisations", distinct(|v| &v.organisation), group.organisations),
+            ("CPU vendors", distinct(|v| &v.said.host.cpu), group.cpu_vendors),
+            ("engines", distinct(|v| &v.said.host.engine), group.engines),
+            ("distributions", distinct(|v| &v.said.host.distribution), group.distributions),
+            ("maintainers", self.maintainers.len(), group.maintainers),
+            ("reviewers", self.reviewers.len(), group.reviewers),
+        ];
+        let counted = rules.map(|(what, have, need)| (what, u32::try_from(have).unwrap_or(u32::MAX), need));
+        let short = counted.into_iter().filter(|(_, have, need)| have < need);
+        short.map(|(what, have, need)| Reason::TooFew { what, have, need }).collect()
+    }
+}
+
+fn about(something_else: &str) -> Result<(), Ignored> {
+    Err(format!("is about {something_else}"))
+}
+
+fn needs(person: &Person, role: Role) -> Result<(), Ignored> {
+    if person.roles.contains(&role) {
+        return Ok(());
+    }
+    Err(format!("{} does not have the role {}", person.id, format!("{role:?}").to_lowercase()))
+}

@@ -1,0 +1,85 @@
+//! The images that are said to be current: by a tree, or by a publisher's last release.
+
+use crate::inputs;
+use crate::judge::Judge;
+use crate::prelude::*;
+use crate::quorum::Question;
+use crate::verdict::Input;
+
+/// One package of the tree, with the image that `digests/` records for it.
+#[derive(Debug, Clone)]
+pub struct Subject {
+    pub name: Name,
+    pub version: String,
+    pub definition: Digest,
+    /// `None`: nobody has recorded one.
+    pub image: Option<Digest>,
+    /// The images that its definition digest names.
+    pub needs: BTreeMap<Name, Digest>,
+    pub platform: Platform,
+    /// What the definition digest is the hash of.
+    pub text: Arc<str>,
+}
+
+impl Subject {
+    /// Is `image` what this definition gives?
+    pub fn question(&self, image: Digest, now: i64) -> Question {
+        Question::new(&self.name, &self.version, self.definition, self.platform.as_str(), image, now)
+    }
+}
+
+/// The packages of one platform.
+#[derive(Debug, Clone, Default)]
+pub struct Packages {
+    /// What `digests/` records, or the snapshot lists.
+    pub recorded: BTreeMap<Name, Digest>,
+    /// For a package of a tree that is not a subject, an input that has no line in `digests/`.
+    pub unrecorded_input: BTreeMap<Name, Name>,
+    /// What the packages of a tree pin of other publishers.
+    pub pins: BTreeMap<Name, Vec<Input>>,
+    pub(crate) is_published: bool,
+    subjects: Vec<Subject>,
+    places: BTreeMap<Name, usize>,
+}
+
+impl Packages {
+    pub fn new(subjects: Vec<Subject>, recorded: BTreeMap<Name, Digest>) -> Packages {
+        let places = subjects.iter().map(|subject| subject.name.clone()).zip(0..).collect();
+        Packages { places, subjects, recorded, ..Packages::default() }
+    }
+
+    /// Without a tree, the last release stands in for `digests/`, and the texts of its definitions for the
+    /// Containerfiles. A package whose text is missing has no subject, and is refused.
+    pub fn published(judge: &Judge, platform: Platform) -> Packages {
+        let (mut subjects, mut recorded) = (Vec::new(), BTreeMap::new());
+        let entries = judge.last_complete().into_iter().flat_map(|snapshot| &snapshot.entries);
+        for entry in entries.filter(|entry| entry.platform == platform.as_str()) {
+            let Some(Question { name, version, definition, image, .. }) = Question::about(entry, 0) else {
+                continue;
+            };
+            recorded.insert(name.clone(), image);
+            if let Some(text) = judge.ledger.texts.get(&definition).cloned() {
+                let needs = inputs::packages(&text);
+                subjects.push(Subject {
+                    name,
+                    version,
+                    definition,
+                    image: Some(image),
+                    needs,
+                    platform,
+                    text,
+                });
+            }
+        }
+        Packages { is_published: true, ..Packages::new(subjects, recorded) }
+    }
+
+    /// Every package whose definition is known: a tree's in build order, a publisher's by name.
+    pub fn subjects(&self) -> &[Subject] {
+        &self.subjects
+    }
+
+    pub fn subject(&self, name: &Name) -> Option<&Subject> {
+        self.places.get(name).map(|place| &self.subjects[*place])
+    }
+}
