@@ -23,7 +23,7 @@ class Chain(unittest.TestCase):
         self.assertRegex(world.cairn("uma", "verify", "top", status=4), f"built from {BASE} .*dan signed a dispute")
         self.assertIn(f"built from {BASE}", second_verifier(world, TOP))
         shutil.rmtree(world.tree / "signatures/definitions")
-        self.assertIn(f"built from {BASE}", second_verifier(world, TOP))
+        self.assertRegex(second_verifier(world, TOP), "refused\n.*signatures/definitions")
         self.assertIn(f"{TOP}: not taken", world.cairn("uma", "build", "--from-layout", world.site, TOP))
 
     def test_a_refusal_names_the_lowest_image_at_fault(self) -> None:
