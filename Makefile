@@ -26,7 +26,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify dist release manual bench clean tool signing-tool builder remote
+.PHONY: all build reproduce sign verify dist release manual bench clean tool signing-tool verifier builder remote
 .PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
@@ -48,6 +48,10 @@ ifeq ($(wildcard target/release/deps/libcairn_trust-*.rlib),)
 else
 	@cargo build --release --locked --quiet -p cairn
 endif
+
+# cairn-verify, as one static file that can be copied to any Linux machine.
+verifier:
+	@cargo rustc --release --locked -p cairn-verify -- -C target-feature=+crt-static
 
 # What `cairn build --remote` needs, and what it sends to the other machines: docs/guides/farm.md.
 remote: tool
@@ -111,9 +115,10 @@ quick:
 # program works outside a clone.
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
 DIST = out/cairn-$(VERSION)
-dist: $(if $(filter target/release/cairn,$(CAIRN)),tool)
+dist: $(if $(filter target/release/cairn,$(CAIRN)),tool verifier)
 	rm -rf $(DIST) && mkdir -p $(DIST)/share/cairn $(DIST)/share/man/man1 $(DIST)/share/doc/cairn
 	install -D $(CAIRN) $(DIST)/bin/cairn
+	[ ! -e $(CAIRN)-verify ] || install $(CAIRN)-verify $(DIST)/bin/cairn-verify
 	$(CAIRN) man $(DIST)/share/man/man1
 	$(CAIRN) completions bash | install -Dm644 /dev/stdin $(DIST)/share/bash-completion/completions/cairn
 	$(CAIRN) completions fish | install -Dm644 /dev/stdin $(DIST)/share/fish/vendor_completions.d/cairn.fish

@@ -6,12 +6,11 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use cairn_core::report::Report;
 use cairn_core::tree::{Name, Package};
-use cairn_trust::gate::{Accept, Bases, Gate, Opened, Permit};
+use cairn_trust::gate::{Accept, Bases, Gate, Permit};
 use cairn_trust::pins::{self, Pin};
 use cairn_trust::publisher::Publisher;
 
-use crate::indexes::Documents;
-use crate::publishers::{Download, Publishers};
+use crate::publishers::Publishers;
 use crate::settings::Settings;
 
 /// Judges every pin of these packages that is under the name of a recorded publisher.
@@ -45,23 +44,6 @@ pub fn judge<'p>(
         }
     }
     Ok(judged)
-}
-
-impl Bases for Publishers<'_> {
-    fn open(&self, address: &str, root: Digest) -> Result<Opened> {
-        // A fingerprint that somebody else chose must not become the one that this user trusts for the address.
-        let state = match Publisher::new(&self.state, address).is_known() {
-            true => self.state.clone(),
-            false => self.state.join("bases").join(root.hex()),
-        };
-        let download = if self.download == Download::Required { Download::IfPossible } else { self.download };
-        Publishers { state, mirrors: self.mirrors.clone(), download, ..*self }
-            .open_address(address, Some(root))
-    }
-
-    fn index(&self, name: &str, digest: Digest) -> Option<Vec<u8>> {
-        Documents::of(self, name).index(digest)
-    }
 }
 
 /// Asks the gate about one pin, and downloads its index if the gate needs that.

@@ -85,32 +85,43 @@ impl Keyring {
             for key in &person.keys {
                 let bytes = file(&person.id, &key.file)?;
                 let stated = key.fingerprint.clone();
-                let (found, secret) = match key.kind {
-                    KeyKind::Openpgp => {
-                        let certificate = openpgp::Certificate::read(&bytes, algorithms)?;
-                        let (found, secret) = (certificate.fingerprint().to_owned(), certificate.secret());
-                        ring.openpgp.insert(found.clone(), certificate);
-                        (found, secret)
-                    }
-                    KeyKind::Ssh => {
-                        let public = ssh::read_key(&bytes, algorithms)?;
-                        let (found, secret) = (ssh::fingerprint(&public), ssh::secret(&public));
-                        ring.ssh.insert(found.clone(), public);
-                        (found, secret)
-                    }
-                };
+                let found = ring.add(key.kind, &bytes, algorithms)?;
                 if found != stated {
                     return Err(EnvelopeError::OtherKey { stated, found }.into());
                 }
-                let first = *owners.entry(secret.clone()).or_insert(&person.id);
+                let first = *owners.entry(ring.secret(&found).to_vec()).or_insert(&person.id);
                 if first != person.id {
                     let (first, second) = (first.to_owned(), person.id.clone());
                     return Err(EnvelopeError::SharedSecret { first, second }.into());
                 }
-                ring.secrets.insert(found, secret);
             }
         }
         Ok(ring)
+    }
+
+    /// Adds a public key of either kind, and gives its fingerprint.
+    pub fn add_file(&mut self, bytes: &[u8], algorithms: &Algorithms) -> Result<String, EnvelopeError> {
+        let is_ssh = ["ssh-", "ecdsa-", "sk-"].iter().any(|start| bytes.starts_with(start.as_bytes()));
+        self.add(if is_ssh { KeyKind::Ssh } else { KeyKind::Openpgp }, bytes, algorithms)
+    }
+
+    fn add(&mut self, kind: KeyKind, bytes: &[u8], algorithms: &Algorithms) -> Result<String, EnvelopeError> {
+        let (fingerprint, secret) = match kind {
+            KeyKind::Openpgp => {
+                let certificate = openpgp::Certificate::read(bytes, algorithms)?;
+                let (found, secret) = (certificate.fingerprint().to_owned(), certificate.secret());
+                self.openpgp.insert(found.clone(), certificate);
+                (found, secret)
+            }
+            KeyKind::Ssh => {
+                let public = ssh::read_key(bytes, algorithms)?;
+                let (found, secret) = (ssh::fingerprint(&public), ssh::secret(&public));
+                self.ssh.insert(found.clone(), public);
+                (found, secret)
+            }
+        };
+        self.secrets.insert(fingerprint.clone(), secret);
+        Ok(fingerprint)
     }
 
     /// Equal for two fingerprints that are one secret key.

@@ -13,6 +13,7 @@ pub use cairn_rules::verdicts::NO_SIGNERS;
 pub use opened::{Bases, Opened};
 pub use permit::{Accept, Permit};
 
+use crate::directory::Evidence;
 use crate::judge::Judge;
 use crate::pins::Pin;
 use cairn_format::digest::Digest;
@@ -82,6 +83,11 @@ impl Gate {
     /// The trusted files. Fails in a tree without signers.
     pub fn judge(&self) -> Result<&Judge> {
         self.opened.judge.as_deref().map_err(Failure::clone)
+    }
+
+    /// Its own, and that of every publisher below it.
+    pub(crate) fn all_evidence(&self) -> impl Iterator<Item = &Evidence> {
+        self.opened.judge.iter().map(|judge| &judge.trust.evidence).chain(&self.opened.bases)
     }
 
     fn packages(&self) -> &Packages {

@@ -10,7 +10,9 @@
 //! refuses what two readers could understand in two ways. [`upgrade`] alone knows what earlier releases wrote.
 #![forbid(unsafe_code)]
 
+pub mod answer;
 pub mod bundle;
+pub mod client;
 pub mod directory;
 pub mod envelope;
 pub mod gate;
@@ -23,3 +25,4 @@ pub mod publisher;
 pub mod statement;
 pub mod trust_state;
 pub mod upgrade;
+pub mod witness;

@@ -23,6 +23,7 @@ use cairn_format::json::{self, Value};
 use cairn_rules::roots::SeenSnapshot;
 use serde::{Deserialize, Serialize};
 use std::fs;
+use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 /// The newest root and snapshot that were accepted here.
@@ -48,6 +49,13 @@ fn not_null<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
     from: D,
 ) -> std::result::Result<Option<T>, D::Error> {
     T::deserialize(from).map(Some)
+}
+
+/// `~/.local/state/cairn`, if it can be made.
+pub fn default_directory() -> Option<PathBuf> {
+    let given = std::env::var_os("XDG_STATE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
+    let directory = given.or_else(|| Some(std::env::home_dir()?.join(".local/state")))?.join("cairn");
+    fs::DirBuilder::new().recursive(true).mode(0o700).create(&directory).ok().map(|()| directory)
 }
 
 /// The file that holds a [`TrustState`].

@@ -64,6 +64,8 @@ pub struct Site {
     pub policy: Option<Policy>,
     /// When the snapshot expires.
     pub valid_until: Option<i64>,
+    /// By image: the outsiders who got it too.
+    pub witnesses: std::collections::BTreeMap<Digest, Vec<cairn_trust::witness::Witness>>,
     pub has_podman_policy: bool,
     pub has_vex: bool,
 }

@@ -122,6 +122,8 @@ pub enum Reproducer {
     Person,
     /// Never counts as a vote, but its disagreement is an alarm like any other.
     Machine,
+    /// Somebody outside the team, who neither counts nor blocks.
+    Witness,
 }
 
 /// What the builder says of the machine. Only its diversity is ever used, so a lie

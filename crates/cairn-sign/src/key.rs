@@ -195,15 +195,22 @@ impl<'a> Addition<'a> {
         })
     }
 
-    /// Makes one signature, which is thrown away.
-    pub fn prove(&self) -> Result<()> {
+    /// The content of its public key file.
+    pub fn public(&self) -> &[u8] {
+        &self.public
+    }
+
+    pub fn signer(&self) -> Result<Signer<'_>> {
         let ssh = match &self.key.source {
             Source::Ssh(path) => Some(path.as_path()),
             Source::Gpg(_) => None,
         };
-        let signer =
-            Signer::among(&self.person, self.person.keys.iter(), ssh, &self.directory, &self.algorithms)?;
-        let signed = signer.sign_bytes(b"cairn: testing this key\n");
+        Signer::among(&self.person, self.person.keys.iter(), ssh, &self.directory, &self.algorithms)
+    }
+
+    /// Makes one signature, which is thrown away.
+    pub fn prove(&self) -> Result<()> {
+        let signed = self.signer()?.sign_bytes(b"cairn: testing this key\n");
         signed.map(drop).map_err(|why| Failure::usage("this key cannot sign here").cause(why.line()))
     }
 

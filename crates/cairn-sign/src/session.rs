@@ -8,6 +8,7 @@ mod settle;
 mod snapshot;
 mod vote;
 mod withdraw;
+mod witness;
 
 pub use seen::Seen;
 

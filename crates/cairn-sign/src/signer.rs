@@ -12,6 +12,7 @@ use cairn_trust::gate::Gate;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::policy::Algorithms;
 use cairn_trust::statement::Statement;
+pub(crate) use cairn_trust::witness::key_id as short;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -172,12 +173,6 @@ pub(crate) fn ssh_fingerprint(file: &Path) -> Result<String> {
     Ok(listed.split(' ').nth(1).unwrap_or_default().to_owned())
 }
 
-/// The end of a fingerprint, in characters that a file name may have.
-pub(crate) fn short(fingerprint: &str) -> String {
-    let plain: String = fingerprint.chars().filter(char::is_ascii_alphanumeric).collect();
-    plain[plain.len().saturating_sub(16)..].to_lowercase()
-}
-
 /// The person whose secret key is on this machine, if there is exactly one.
 fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
     let mut here = trust.people.iter().filter(|person| Signer::find(trust, person, None, now).is_ok());
@@ -189,10 +184,11 @@ fn local_person(trust: &Trust, now: i64) -> Option<&Person> {
 
 /// The person that `--as` names.
 pub fn named_person<'a>(trust: &'a Trust, id: &str) -> Result<&'a Person> {
-    trust
-        .people
-        .get(id)
-        .ok_or_else(|| Failure::usage(format!("nobody in trust/keys is called {id}")).suggest("key list"))
+    trust.people.get(id).ok_or_else(|| {
+        Failure::usage(format!("nobody in trust/keys is called {id}"))
+            .suggest("key list")
+            .hint("somebody outside the team signs with --witness")
+    })
 }
 
 /// The person that was named, or else the one whose key is on this machine. Nobody in a tree without signers.

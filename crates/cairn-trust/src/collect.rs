@@ -6,6 +6,7 @@ use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
 use crate::inputs;
 use crate::judge::Judge;
+use crate::witness;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use std::sync::Arc;
@@ -19,6 +20,8 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
         let text = || subject.text.as_bytes().to_vec();
         bundle.files.entry(inputs::path(&subject.definition)).or_insert_with(text);
     }
+    let witnesses = trust.texts.keys().flat_map(|definition| witness::of_definition(trust, definition));
+    bundle.files.extend(witnesses.flat_map(|one| one.files));
     // This is for clients whose copy of a base's signatures is out of date.
     let dropped = trust.texts.keys().filter(|definition| gate.has_rejected_pin(definition));
     let dropped = String::from_iter(dropped.map(|definition| format!("{definition}\n")));

@@ -15,7 +15,8 @@ pub mod policy;
 pub mod subject;
 
 pub use cairn_evidence::{
-    bundle, directory, envelope, gate, index, judge, pins, publisher, statement, trust_state, upgrade,
+    answer, bundle, client, directory, envelope, gate, index, judge, pins, publisher, statement, trust_state,
+    upgrade, witness,
 };
 pub use cairn_rules::{Fault, freshness, past, people, quorum, roots, toml, verdict, withdrawals};
 

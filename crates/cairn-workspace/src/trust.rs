@@ -3,12 +3,11 @@
 mod from_layout;
 mod receive;
 mod review;
-mod site;
 mod verifier;
 
+pub use cairn_trust::client::{SiteOptions, now};
 pub use review::inputs_line;
-pub use site::SiteOptions;
-pub use verifier::{Judged, Verifier};
+pub use verifier::Verifier;
 
 use crate::Workspace;
 use cairn_client::publishers::{Download, Publishers};
@@ -20,19 +19,8 @@ use cairn_sign::policy::Proposal;
 use cairn_trust::directory::{Evidence, Trust};
 use cairn_trust::gate::Gate;
 use cairn_trust::subject::{self, Side};
-use cairn_trust::trust_state::StateFile;
+use cairn_trust::trust_state::{self, StateFile};
 use cairn_trust::{destination, expiry, upgrade};
-use std::fs::DirBuilder;
-use std::os::unix::fs::DirBuilderExt;
-use std::path::PathBuf;
-use std::time::{SystemTime, UNIX_EPOCH};
-
-/// Seconds since 1970. A clock before that stops everything that depends on it.
-pub fn now() -> Result<i64> {
-    let since = SystemTime::now().duration_since(UNIX_EPOCH);
-    let seconds = since.ok().and_then(|d| i64::try_from(d.as_secs()).ok());
-    seconds.ok_or_else(|| Failure::failed("this machine's clock is before 1970"))
-}
 
 impl Workspace {
     /// Judges by the project's own signatures, as they are on the disk now.
@@ -128,20 +116,13 @@ impl Workspace {
     /// Where this machine remembers what it has accepted.
     fn state_file(&self) -> Result<StateFile> {
         let in_store = self.store()?.home().join("trust.json");
-        if self.options.home.is_some() {
+        // Without a home that can be written to, the store is the only place there is.
+        let Some(directory) = self.options.home.is_none().then(trust_state::default_directory).flatten()
+        else {
             return Ok(StateFile::at(in_store));
-        }
-        let given = std::env::var_os("XDG_STATE_HOME").map(PathBuf::from).filter(|path| path.is_absolute());
-        let state = given.or_else(|| std::env::home_dir().map(|home| home.join(".local/state")));
-        Ok(match state.map(|state| state.join("cairn")) {
-            Some(directory) if DirBuilder::new().recursive(true).mode(0o700).create(&directory).is_ok() => {
-                let state = StateFile::at(directory.join("trust.json"));
-                upgrade::move_state(&in_store, &state)?;
-                state
-            }
-            // Without a home that can be written to, the store is the only place there is.
-            _ => StateFile::at(in_store),
-        })
+        };
+        let state = StateFile::at(directory.join("trust.json"));
+        upgrade::move_state(&in_store, &state).map(|()| state)
     }
 
     /// The tree, if there is one that has this package and records this image for it.

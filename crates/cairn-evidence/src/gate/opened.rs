@@ -31,6 +31,8 @@ pub struct Opened {
     /// For amd64 and arm64, as are the pins.
     pub(super) packages: [Packages; 2],
     pub(super) pins: [BTreeMap<Name, Vec<Pin>>; 2],
+    /// That of the publishers which have been asked about its pins.
+    pub(super) bases: Vec<Evidence>,
 }
 
 /// How a gate reaches the publishers of the base images that its releases pin.
@@ -67,12 +69,12 @@ impl Opened {
             let inputs = |pins: &Vec<Pin>| pins.iter().map(|pin| pin.0.clone()).collect();
             packages.pins = pins.iter().map(|(name, pins)| (name.clone(), inputs(pins))).collect();
         }
-        Ok(Opened { judge: open_judge(root, state, now)?, packages, pins })
+        Ok(Opened { judge: open_judge(root, state, now)?, packages, pins, bases: Vec::new() })
     }
 
     pub(crate) fn published(judge: Judge) -> Opened {
         let packages = Platform::ALL.map(|platform| Packages::published(&judge, platform));
-        Opened { judge: Ok(Rc::new(judge)), packages, pins: Default::default() }
+        Opened { judge: Ok(Rc::new(judge)), packages, pins: Default::default(), bases: Vec::new() }
     }
 
     /// Whether a snapshot is in force.
@@ -96,7 +98,8 @@ impl Opened {
                 });
             }
         }
-        Gate::new(self, Some(pins))
+        let bases = asked.values().flatten().flat_map(Gate::judge).map(|judge| judge.trust.evidence.clone());
+        Gate::new(Opened { bases: bases.collect(), ..self }, Some(pins))
     }
 }
 

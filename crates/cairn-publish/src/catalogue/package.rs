@@ -33,6 +33,10 @@ impl FilesPage<'_> {
 impl PackagePage<'_> {
     const HOME: &'static str = "../../";
 
+    fn witnesses(&self) -> &[cairn_trust::witness::Witness] {
+        self.site.witnesses.get(&self.entry.image).map_or(&[], Vec::as_slice)
+    }
+
     /// The images under `latest`, and then the others from the newest on.
     fn history(&self) -> Vec<&Version> {
         let mut versions = Vec::from_iter(&self.entry.versions);

@@ -17,6 +17,7 @@ use cairn_fetch::program;
 use cairn_trust::directory::{Trust, root_file};
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::gate::Gate;
+use cairn_trust::witness::{self, Witness};
 use std::path::Path;
 
 pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> Result<Site> {
@@ -38,8 +39,13 @@ pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> R
         later_roots: roots.collect(),
         policy: judge.map(|judge| judge.trust.policy.clone()),
         valid_until: judge.and_then(|judge| Some(judge.snapshot().ok()?.expires)),
+        witnesses: request.gate.platforms().flat_map(witnesses).collect(),
         ..Site::default()
     })
+}
+
+fn witnesses(gate: &Gate) -> impl Iterator<Item = (Digest, Vec<Witness>)> {
+    gate.recorded().iter().map(|(name, image)| (*image, witness::of(gate, &gate.verdict(name))))
 }
 
 /// Every fingerprint that leads to the root in force, from the oldest on.

@@ -46,6 +46,9 @@ impl Count<'_> {
         let (person, key) =
             self.rules.people.owner(&one.fingerprint).ok_or("nobody in trust/keys has this key")?;
         match &one.statement {
+            Statement::Reproduction(said) if said.role == Reproducer::Witness => {
+                return about("a witness, who belongs in signatures/witnesses");
+            }
             Statement::Reproduction(said) => {
                 self.valid(one, person, key, said.timestamp)?;
                 self.reproduction(one, person, said)?;

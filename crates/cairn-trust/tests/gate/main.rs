@@ -14,3 +14,4 @@ mod published;
 mod removed;
 mod team;
 mod unsigned;
+mod witnesses;

@@ -66,12 +66,12 @@ pub fn statuses(gate: &Gate) -> [Status; 2] {
     [BASE, TOP].map(|package| gate.verdict(&name(package)).status())
 }
 
-fn key(person: &str) -> PrivateKey {
+pub fn key(person: &str) -> PrivateKey {
     let seed = format!("{person:32}").into_bytes().try_into().expect("32 bytes");
     Ed25519Keypair::from_seed(&seed).into()
 }
 
-fn fingerprint(person: &str) -> String {
+pub fn fingerprint(person: &str) -> String {
     key(person).fingerprint(HashAlg::Sha256).to_string()
 }
 

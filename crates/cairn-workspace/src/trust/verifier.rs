@@ -2,20 +2,19 @@
 
 mod references;
 
-pub use references::Judged;
-
 use super::SiteOptions;
 use crate::{Workspace, names};
 use cairn_client::publishers::{Download, Publishers};
 use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::layout;
 use cairn_core::reference::{Reference, url};
 use cairn_core::tree::application::is_tree;
 use cairn_core::tree::{Name, Tree};
 use cairn_fetch::image::registry;
+use cairn_trust::answer;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
 use cairn_trust::directory::{Evidence, Trust};
 use cairn_trust::gate::{Accept, Gate, Opened, Permit};
+use cairn_trust::witness::Required;
 
 /// A gate, and the places that have its images.
 pub struct Verifier<'a> {
@@ -122,14 +121,7 @@ impl Verifier<'_> {
             (Some(_), None) => self.name_in_tree(image)?,
             _ => self.signed_name(image)?,
         };
-        // The verdict is on the current image, and must not be taken for one on whatever an older tag serves.
-        if let Some(subject) = self.gate.subject(&name)
-            && let Some(tag) = outdated_tag(image, &subject.version)
-        {
-            return Err(Failure::new(Kind::Untrusted, format!("{tag} is not the current version of {name}"))
-                .hint("name an older image by its digest"));
-        }
-        Ok(name)
+        answer::check_version(&self.gate, &name, image).map(|()| name)
     }
 
     fn name_in_tree(&self, image: &Reference) -> Result<Name> {
@@ -142,11 +134,10 @@ impl Verifier<'_> {
 
     fn signed_name(&self, image: &Reference) -> Result<Name> {
         let text = &image.repository;
-        let mut known = self.gate.judge().map(|judge| judge.trust.signed_packages()).unwrap_or_default();
-        known.extend(self.gate.recorded().keys().cloned());
-        let readings = image.readings().into_iter().map(|(_, name)| name);
-        let after_host = readings.min_by_key(|name| !known.contains(name));
-        let found = after_host.or(names::among(known.iter(), text)?).or_else(|| text.parse().ok());
+        let known = answer::known_packages(&self.gate);
+        let found = answer::after_host(image, &known)
+            .or(names::among(known.iter(), text)?)
+            .or_else(|| text.parse().ok());
         found.ok_or_else(|| {
             Failure::new(Kind::Untrusted, format!("the publisher has signed no package {text}"))
         })
@@ -180,6 +171,11 @@ impl Verifier<'_> {
         })
     }
 
+    /// The people that `--require` names.
+    pub fn required(&self, people: &[String]) -> Result<Vec<Required>> {
+        people.iter().map(|who| Required::named(&self.gate, who)).collect()
+    }
+
     /// Where to download an image from. Any address may also be a registry.
     pub fn sources(&self, image: &Reference, name: &Name) -> Vec<String> {
         let registries = match image.host() {
@@ -192,28 +188,5 @@ impl Verifier<'_> {
     /// Where the publisher was asked. A tree has no such places.
     pub fn publisher_places(&self) -> &[String] {
         if self.tree.is_some() { &[] } else { &self.places }
-    }
-}
-
-/// The tag, if it asks for another version than the current one. Beside a digest, a tag is only a comment.
-fn outdated_tag<'a>(image: &'a Reference, current: &str) -> Option<&'a str> {
-    match (image.tag.as_deref(), image.digest) {
-        (Some(tag), None) if tag != "latest" && tag != layout::tag(current) => Some(tag),
-        _ => None,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_old_tag_does_not_get_the_verdict_of_the_current_version() {
-        let pinned = format!("a:1@sha256:{:064}", 1);
-        for (text, outdated) in
-            [("a", None), ("a:latest", None), ("a:2_b", None), ("a:1", Some("1")), (&pinned, None)]
-        {
-            assert_eq!(outdated_tag(&Reference::parse(text).expect(text), "2+b"), outdated);
-        }
     }
 }

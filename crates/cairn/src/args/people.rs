@@ -49,6 +49,13 @@ pub struct SiteArgs {
 }
 
 #[derive(Debug, Args)]
+pub struct Require {
+    /// Accept only what this person has reproduced, with all below it: a member's name, or a public key file
+    #[arg(long = "require", value_name = "PERSON")]
+    pub people: Vec<String>,
+}
+
+#[derive(Debug, Args)]
 pub struct Verify {
     /// Images: NAME, NAME@sha256:…, or either with HOST/PATH/ in front
     #[arg(value_name = "NAME[@DIGEST]")]
@@ -58,6 +65,8 @@ pub struct Verify {
     pub all: bool,
     #[command(flatten)]
     pub site: SiteArgs,
+    #[command(flatten)]
+    pub require: Require,
     /// Use the publisher's signatures as they were last downloaded
     #[arg(long)]
     pub offline: bool,
@@ -124,6 +133,12 @@ pub struct Sign {
     /// Also sign an in-toto link for each vote (one more signature)
     #[arg(long)]
     pub in_toto: bool,
+    /// Sign as an outsider who got the same image. --as is then a name of your choice
+    #[arg(long, conflicts_with_all = ["vote", "review", "propose", "snapshot", "settle", "in_toto", "renew"])]
+    pub witness: bool,
+    /// The witness's OpenPGP key, if gpg has several
+    #[arg(long, value_name = "FINGERPRINT", requires = "witness", conflicts_with = "ssh_key")]
+    pub gpg: Option<String>,
     #[command(flatten)]
     pub what: StatementKinds,
 }
@@ -337,7 +352,9 @@ pub struct Pull {
     /// Also write the images to a file for docker load; - is standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
+    #[command(flatten)]
+    pub require: super::Require,
     /// Accept missing signatures, but never an objection, an expired snapshot or a rollback
-    #[arg(long)]
+    #[arg(long, conflicts_with = "people")]
     pub unvouched: bool,
 }

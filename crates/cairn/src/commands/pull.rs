@@ -3,7 +3,7 @@
 use crate::args::Pull;
 use crate::output::image_file::{self, Compression};
 use crate::output::{Output, count, size};
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::layout;
 use cairn_core::tree::Name;
 use cairn_trust::authority::Purpose;
@@ -22,6 +22,7 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
     for images in workspace.images_by_publisher(&args.names)? {
         let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Pull, false)?;
         let names: Vec<Name> = images.iter().map(|image| verifier.name(image)).collect::<Result<_>>()?;
+        let required = verifier.required(&args.require.people)?;
         for (image, name) in images.iter().zip(&names) {
             let places = verifier.sources(image, name);
             if places.is_empty() {
@@ -29,6 +30,11 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
                     .hint("add --from URL, or set CAIRN_IMAGES"));
             }
             let permit = verifier.permit(image, name, accept)?;
+            if let Some(why) =
+                required.iter().find_map(|person| person.fault(&verifier.gate, permit.verdict()))
+            {
+                return Err(Failure::new(Kind::Untrusted, format!("{name} is not trusted")).cause(why));
+            }
             has_tree &= workspace.tree_recording(name, permit.image()).is_some();
             take(workspace, &permit, &places, output)?;
             if !to_pipe {
@@ -42,19 +48,9 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
         workspace.warn_of(&cairn_trust::expiry::below(&verifier.gate, &names));
     }
     if let Some(file) = &args.output {
-        // `pull` was released as writing through a link, where the other commands replace it.
-        let file = match file.canonicalize() {
-            Ok(target) if file.is_symlink() && !to_pipe && !file.starts_with("/dev") => target,
-            _ => file.clone(),
-        };
-        return image_file::write(
-            workspace.store()?,
-            &pulled,
-            layout::Tags::WithAliases,
-            &file,
-            Compression::None,
-        )
-        .map(drop);
+        let compression = Compression::named_by(file).unwrap_or(Compression::None);
+        return image_file::write(workspace.store()?, &pulled, layout::Tags::WithAliases, file, compression)
+            .map(drop);
     }
     let next = match has_tree && !args.names[0].contains([':', '@', '.']) {
         true => format!("cairn export --local {} - | docker load", args.names[0]),

@@ -9,6 +9,7 @@ use cairn_core::failure::{Failure, Result};
 use cairn_core::reference::Reference;
 use cairn_core::text::visible_line;
 use cairn_core::tree::Tree;
+use cairn_sign::key::{Addition, NewKey, Owner};
 use cairn_sign::reviews::{self, Opinions, Shown, Unseen};
 use cairn_sign::session::{Desk, Seen, Session};
 use cairn_sign::signer::{Signer, named_person};
@@ -18,13 +19,18 @@ use cairn_trust::statement::Snapshot;
 use cairn_trust::subject::{self, Subject};
 use cairn_workspace::Workspace;
 use cairn_workspace::names;
+use cairn_workspace::trust::now;
 use serde_json::json;
+use std::path::PathBuf;
 
 pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
     workspace.warn_of_untracked_files();
+    if args.witness {
+        return witness(workspace, args, output);
+    }
     let what = &args.what;
     let votes = what.vote || !(what.review || what.propose || what.snapshot || what.settle.is_some());
-    with_session(workspace, &args.signer, output, |session| {
+    with_session(workspace, &args.signer, None, output, |session| {
         (session.in_toto, session.renew) = (args.in_toto, args.renew);
         let names = workspace.lookup()?.find_all(&args.packages.names)?;
         let seen = if names.is_empty() {
@@ -51,7 +57,7 @@ pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
 }
 
 pub fn withdraw(workspace: &Workspace, args: &Withdraw, output: Output) -> Result<()> {
-    with_session(workspace, &args.signer, output, |session| {
+    with_session(workspace, &args.signer, None, output, |session| {
         let mut images = Vec::new();
         for text in &args.images {
             let Reference { repository, tag: None, digest } = Reference::parse(&workspace.resolve(text))?
@@ -73,9 +79,45 @@ pub fn withdraw(workspace: &Workspace, args: &Withdraw, output: Output) -> Resul
     })
 }
 
+/// An outsider signs with a key that no root lists.
+fn witness(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
+    let (trust, person) = (workspace.trust()?, name(&args.signer)?.to_owned());
+    if trust.people.get(&person).is_some() {
+        return Err(Failure::usage(format!("{person} is a member of the team"))
+            .hint("leave out --witness, or choose another name"));
+    }
+    let public =
+        args.signer.ssh_key.as_ref().map(|private| PathBuf::from(format!("{}.pub", private.display())));
+    let key = match (args.gpg.as_deref(), public.as_deref()) {
+        (None, None) => NewKey::own()?,
+        (gpg, ssh) => NewKey::named(gpg, ssh)?,
+    };
+    let owner = Owner { person, name: None, organisation: None, roles: vec!["reproducer".to_owned()] };
+    let outsider = Addition::check(
+        workspace.root()?,
+        &owner,
+        &key,
+        None,
+        trust.policy.algorithms.clone(),
+        now()?,
+        &|_: &str| {},
+    )?;
+    with_session(workspace, &args.signer, Some(outsider.signer()?), output, |session| {
+        let names = workspace.lookup()?.find_all(&args.packages.names)?;
+        let subjects = subject::chosen(session.gate().subjects(), &names)?;
+        subjects.iter().try_for_each(|subject| session.witness(subject, !names.is_empty(), outsider.public()))
+    })
+}
+
+fn name(args: &args::Signer) -> Result<&str> {
+    let nobody = || Failure::usage("who signs?").hint("add --as PERSON, or set CAIRN_PERSON; cairn key list");
+    args.person.as_deref().ok_or_else(nobody)
+}
+
 fn with_session(
     workspace: &Workspace,
     args: &args::Signer,
+    outsider: Option<Signer<'_>>,
     output: Output,
     sign: impl FnOnce(&mut Session<'_>) -> Result<()>,
 ) -> Result<()> {
@@ -87,9 +129,16 @@ fn with_session(
             return Err(Failure { what: "nobody can sign here until a team is set up".to_owned(), ..why });
         }
     };
-    let nobody = || Failure::usage("who signs?").hint("add --as PERSON, or set CAIRN_PERSON; cairn key list");
-    let person = named_person(&judge.trust, args.person.as_deref().ok_or_else(nobody)?)?;
-    let signer = Signer::find(&judge.trust, person, args.ssh_key.as_deref(), judge.now)?;
+    let signer = match outsider {
+        Some(signer) => signer,
+        None => Signer::find(
+            &judge.trust,
+            named_person(&judge.trust, name(args)?)?,
+            args.ssh_key.as_deref(),
+            judge.now,
+        )?,
+    };
+    let person = signer.person;
     let tree = workspace.tree()?;
     let terminal = Terminal { workspace, tree, person: &person.id, consent: args.consent, output };
     let mut session = Session::new(tree, workspace.store()?, &gate, signer, &output, &terminal)?;

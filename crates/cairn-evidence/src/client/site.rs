@@ -1,9 +1,9 @@
 //! The places to ask for images and signatures.
 
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
-use cairn_core::reference::{Reference, url};
-use cairn_core::text;
+use cairn_format::digest::Digest;
+use cairn_format::failure::{Failure, Result};
+use cairn_format::reference::{Reference, url};
+use cairn_format::text;
 use std::path::Path;
 
 /// `--from` and `--root`.
