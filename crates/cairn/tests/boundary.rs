@@ -84,6 +84,8 @@ fn a_dependency_on_a_tool_or_on_unlisted_code_would_be_found() {
 
 #[test]
 fn no_trusted_crate_compiles_a_file_from_elsewhere() {
+    let page = fs::read_to_string(root().join("docs/reference/audit.md")).expect("the page");
+    let top = root().canonicalize().expect("it exists");
     let inside = crates().into_iter().filter(|(_, one)| one.side != TOOLS);
     let mut paths: Vec<_> = inside.map(|(name, _)| root().join(format!("crates/cairn-{name}/src"))).collect();
     while let Some(path) = paths.pop() {
@@ -93,6 +95,16 @@ fn no_trusted_crate_compiles_a_file_from_elsewhere() {
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             let text = fs::read_to_string(&path).expect("source code");
             assert!(!text.contains("#[path") && !text.contains("include!("), "{}", path.display());
+            for rest in
+                ["include_str!(\"", "include_bytes!(\""].iter().flat_map(|start| text.split(start).skip(1))
+            {
+                let file = path
+                    .with_file_name(rest.split('"').next().expect("a path"))
+                    .canonicalize()
+                    .expect("it exists");
+                let file = file.strip_prefix(&top).expect("it is in the tree").display().to_string();
+                assert!(file.starts_with("crates/") || page.contains(&file), "audit.md must name {file}");
+            }
         }
     }
 }

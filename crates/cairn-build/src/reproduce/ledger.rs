@@ -23,8 +23,7 @@ use crate::record::{BuildRecord, cpu_model};
 /// The file's name, at the top of the tree.
 pub const FILE: &str = "reproduced.tsv";
 
-const HEADER: &str =
-    "# Written by `cairn reproduce --record`: package, image, engine of the second build, CPU, and any second start.\n";
+const HEADER: &str = "# Written by `cairn reproduce --record`: package, image, engine of the second build, CPU, and any second start.\n";
 
 /// One image that a second build confirmed.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
