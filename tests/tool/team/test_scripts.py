@@ -84,12 +84,12 @@ class Scripts(unittest.TestCase):
                 for value in said.splitlines():
                     self.assertIsInstance(json.loads(value), (dict, list))
 
-    def test_image_files_keep_their_released_formats(self) -> None:
+    def test_image_files_have_the_format_that_their_names_ask_for(self) -> None:
         team = Team()
         team.run("ada", "cairn export --local app a.tar")
-        for name in "a.tgz", "a.oci":
+        for name, unpack in ("a.tgz", "gzip -d"), ("a.oci", "cat"):
             team.run("ada", f"cairn export --local app {name} && gzip -d <{name} | cmp a.tar -")
-            team.run("ada", f"cairn pull app --from {SITE} -o pulled/{name} && cmp a.tar pulled/{name}")
+            team.run("ada", f"cairn pull app --from {SITE} -o pulled/{name} && {unpack} <pulled/{name} | cmp a.tar -")
         team.run("ada", f"cairn pull app --from {SITE} -o /dev/stdout | cmp a.tar -")
 
     def test_a_mirror_with_damaged_signatures_does_not_block_the_next(self) -> None:

@@ -45,7 +45,7 @@ pub fn real_path(path: &Path) -> std::path::PathBuf {
     if is_stdout(path) { "/proc/self/fd/1".into() } else { path.into() }
 }
 
-/// Writes images with their names. Scripts rely on the compression that each command was released with.
+/// Writes images with their names.
 pub fn write(
     store: &Store,
     images: &[(String, Digest)],
