@@ -120,14 +120,14 @@ pub struct LayoutArgs {
 }
 
 #[derive(Debug, Args)]
-#[command(after_help = "Example:\n  cairn export --local python - | docker load")]
+#[command(after_help = "Example:\n  cairn export python - | docker load")]
 pub struct Export {
     /// The package: python, core/python or packages/core/python
     pub name: String,
     /// The file to write, or - for standard output. NAME.tar is a plain tar, anything else is gzipped
     pub file: PathBuf,
-    /// Also call the image localhost/GROUP/NAME, a name that Docker looks up in no registry
-    #[arg(long)]
+    /// Has no effect: every image is called localhost/GROUP/NAME, a name that Docker looks up in no registry
+    #[arg(long, hide = true)]
     pub local: bool,
     #[command(flatten)]
     pub dockerfile: Dockerfile,

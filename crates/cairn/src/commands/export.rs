@@ -25,9 +25,8 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     let built = built.iter().find(|b| b.record.name == name).expect("a target is among what was built");
     workspace.refuse_private_data(&built.record.image)?;
     let reference = format!("{name}:{}", layout::tag(&built.record.version));
-    let registry = if args.local { layout::LOCAL } else { "" };
     let (image, file) = (built.record.image, args.file.display());
-    let named = [(format!("{registry}{reference}"), image)];
+    let named = [(format!("{}{reference}", layout::LOCAL), image)];
     let compression = Compression::named_by(&args.file).unwrap_or(Compression::Gzip);
     if let Some(bytes) =
         image_file::write(&engine.store, &named, layout::Tags::WithAliases, &args.file, compression)?

@@ -196,7 +196,7 @@ pub fn show(workspace: &Workspace, args: &Named, output: Output) -> Result<()> {
 /// or arguments has a line `# Example: docker run … IMAGE …` in its definition's first comment.
 fn print_commands(package: &Package, config: &Config) {
     let name = &package.name;
-    println!("run:    cairn export --local {name} {}.tgz && docker load -i {0}.tgz", name.base());
+    println!("run:    cairn export {name} {}.tgz && docker load -i {0}.tgz", name.base());
     if config.entrypoint.is_none() && config.cmd.is_none() {
         return;
     }

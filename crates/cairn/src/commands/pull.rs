@@ -53,7 +53,7 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
             .map(drop);
     }
     let next = match has_tree && !args.names[0].contains([':', '@', '.']) {
-        true => format!("cairn export --local {} - | docker load", args.names[0]),
+        true => format!("cairn export {} - | docker load", args.names[0]),
         false => "repeat this command with -o - | docker load".to_owned(),
     };
     output.note(&format!("{} here now. To run: {next}", count(pulled.len(), "image")));
