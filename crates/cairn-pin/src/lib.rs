@@ -75,7 +75,7 @@ impl<'a> Pinner<'a> {
             };
             match result {
                 Ok(Some(new)) => {
-                    for remark in new.remarks(document, &project, &image) {
+                    for remark in new.remarks(self.from, document, &project, &image) {
                         outcome.remark(start, remark);
                     }
                     pinned.insert(start, new);
@@ -84,12 +84,10 @@ impl<'a> Pinner<'a> {
                 Err(why) => outcome.problems.push((start, why)),
             }
         }
-        if !self.check {
-            let pins = outcome.edits.iter().count();
-            stage::translate_all(self, document, &project, &pinned, &mut outcome);
-            outcome.is_translation =
-                outcome.edits.iter().count() != pins || pinned.values().any(|image| image.original.is_some());
-        }
+        let pins = outcome.edits.iter().count();
+        stage::translate_all(self, document, &project, &pinned, &mut outcome);
+        outcome.is_translation =
+            outcome.edits.iter().count() != pins || pinned.values().any(|image| image.original.is_some());
         for image in foreign {
             if !outcome.edits.covers(&image.range())
                 && let Err(why) = self.keep_foreign(document, &image, &mut outcome)
@@ -130,8 +128,9 @@ impl<'a> Pinner<'a> {
         let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?.clone();
         let name = catalogue.image_name(&package);
         let digest = self.beside(cross_base, &name, digest);
-        if image.digest != Some(digest) {
-            outcome.set(image, &retagged(&image.name, &version), digest);
+        // A pin that only lacks its tag is not stale.
+        if !self.check || image.digest != Some(digest) {
+            outcome.set(image, &format!("{}:{version}", split_tag(&image.name).0), digest);
         }
         outcome.used.push((catalogue, package.clone()));
         Ok(Pinned { package, name, digest, version, original: None, contained: OnceCell::new() })
@@ -163,8 +162,7 @@ impl<'a> Pinner<'a> {
         let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
         let name = catalogue.image_name(&package);
         let digest = self.beside(cross_base, &name, digest);
-        let written = if image.tag().is_some() { format!("{name}:{version}") } else { name.clone() };
-        outcome.set(image, &written, digest);
+        outcome.set(image, &format!("{name}:{version}"), digest);
         outcome.used.push((catalogue, package.clone()));
         let versioned = original.as_ref().and_then(|old| catalogue.images.get(&old.versioned(&package)));
         let version = versioned.map_or(version, |(_, version)| version.clone());
@@ -234,6 +232,10 @@ impl<'a> Pinner<'a> {
         let what = format!("cannot translate {}: {reason}", image.name);
         if image.digest.is_none() {
             let failure = Failure::failed(&what);
+            // Anybody may register these names at Docker Hub.
+            if original::is_in_own_group(&image.name) {
+                return Err(failure.hint("check the name against the publisher's catalogue, or cairn list"));
+            }
             if !self.unvouched {
                 return Err(failure
                     .hint("choose another image, or add --unvouched to pin it as its registry has it now"));
@@ -246,14 +248,6 @@ impl<'a> Pinner<'a> {
         let warning = format!("{what}; it is kept, and its signatures are not checked");
         outcome.remark(image.range().start, Remark::Warning(warning));
         Ok(())
-    }
-}
-
-/// The name for a newer image. Only a tag that states a version follows it.
-fn retagged(name: &str, version: &str) -> String {
-    match split_tag(name) {
-        (_, None | Some("latest")) => name.to_owned(),
-        (repository, Some(_)) => format!("{repository}:{version}"),
     }
 }
 

@@ -179,10 +179,21 @@ impl Original {
     }
 }
 
-/// One of our own names, as a definition in the tree or `cairn export --local` has it.
+/// One of our own names, as a definition in the tree or `cairn export` has it.
 pub fn own_name(image: &str) -> Option<Name> {
+    unqualified(image)?.parse().ok()
+}
+
+/// Whether the name is meant as one of ours, although it may be misspelt.
+pub fn is_in_own_group(image: &str) -> bool {
+    let name = unqualified(image).unwrap_or_default();
+    name.split_once('/')
+        .is_some_and(|(group, _)| is_in("app bootstrap core crates modules pallet user", group))
+}
+
+fn unqualified(image: &str) -> Option<String> {
     let repository = pins::repository(image);
-    repository.strip_prefix("docker.io/").or(repository.strip_prefix("localhost/"))?.parse().ok()
+    repository.strip_prefix("docker.io/").or(repository.strip_prefix("localhost/")).map(str::to_owned)
 }
 
 fn renamed<'a>(table: &[(&str, &'a str)], name: &'a str) -> &'a str {

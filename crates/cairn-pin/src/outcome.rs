@@ -15,6 +15,7 @@ use cairn_client::settings::Settings;
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Remark {
     Warning(String),
+    Question(String),
     Suggestion(String),
     Obstacle(String),
 }
@@ -24,6 +25,8 @@ pub(super) enum Remark {
 pub struct Remarks {
     /// Differences that may matter.
     pub warnings: Vec<String>,
+    /// Known differences, such as another series of a language, to which the user must agree.
+    pub questions: Vec<String>,
     /// Lock files that would spare a line the network.
     pub suggestions: Vec<String>,
     /// What is left for the user to do, each with its remedy.
@@ -102,6 +105,7 @@ impl<'a> Outcome<'a> {
         for (offset, remark) in &self.remarks {
             match remark {
                 Remark::Warning(text) => remarks.warnings.push(self.at(*offset, text)),
+                Remark::Question(text) => remarks.questions.push(self.at(*offset, text)),
                 Remark::Suggestion(text) => remarks.suggestions.push(self.at(*offset, text)),
                 Remark::Obstacle(text) => remarks.obstacles.push(self.at(*offset, text)),
             }

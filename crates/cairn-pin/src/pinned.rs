@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use cairn_build::contents::Contents;
+use cairn_build::pinned;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::tree::Name;
@@ -54,17 +55,50 @@ impl Pinned {
             .map(Remark::Warning)
     }
 
-    fn remarks_on_update(&self, document: &Document, project: &Project, image: &Use<'_>) -> Vec<Remark> {
-        let Some(old) = image.tag().filter(|_| image.digest != Some(self.digest)) else { return Vec::new() };
-        let Some(change) = versions::of_update(&self.package, old, &self.version) else { return Vec::new() };
-        let is_same_series = versions::is_in_series(pallets::software(&self.package), old, &self.version);
-        [change].into_iter().chain(self.risk(document, project).filter(|_| !is_same_series)).collect()
+    /// The version that a pin of the same package had. Without a tag, only the image itself tells.
+    fn old_version(&self, from: &Publishers<'_>, image: &Use<'_>) -> Option<String> {
+        if let Some(tag) = image.tag().filter(|tag| *tag != "latest") {
+            return Some(tag.to_owned());
+        }
+        let Some(old) = image.digest.filter(|old| *old != self.digest) else {
+            return Some(self.version.clone());
+        };
+        pinned::find(from.store, &old, from.platform)?
+            .config
+            .labels
+            .remove("org.opencontainers.image.version")
+    }
+
+    fn remarks_on_update(&self, old: Option<String>, document: &Document, project: &Project) -> Vec<Remark> {
+        let Pinned { package, version, .. } = self;
+        match old {
+            _ if !versions::matters(package) => Vec::new(),
+            Some(old) if old == *version => Vec::new(),
+            Some(old) => {
+                let is_same_series = versions::is_in_series(pallets::software(package), &old, version);
+                let risk = self.risk(document, project).filter(|_| !is_same_series);
+                versions::of_change(package, &old, version).into_iter().chain(risk).collect()
+            }
+            None => {
+                let text =
+                    format!("{package} has version {version}, and the old pin does not say which it had");
+                vec![Remark::Question(text)]
+            }
+        }
     }
 
     /// What the user should know about a move or an update.
-    pub fn remarks(&self, document: &Document, project: &Project, image: &Use<'_>) -> Vec<Remark> {
+    pub fn remarks(
+        &self,
+        from: &Publishers<'_>,
+        document: &Document,
+        project: &Project,
+        image: &Use<'_>,
+    ) -> Vec<Remark> {
         let package = &self.package;
-        let Some(original) = &self.original else { return self.remarks_on_update(document, project, image) };
+        let Some(original) = &self.original else {
+            return self.remarks_on_update(self.old_version(from, image), document, project);
+        };
         let is_versioned = original.family != Family::Stagex && !is_in("base static", &original.software);
         let mut remarks = Vec::from_iter(match &original.version {
             Some(wanted) => versions::of_change(&original.versioned(package), wanted, &self.version),
@@ -92,10 +126,6 @@ impl Pinned {
             let remedy = "to ship less, build in an earlier stage";
             warn(format!("the result includes the compilers of {package}: {remedy}"));
         }
-        if original.software == "postgresql" && original.family == Family::Debian {
-            let remedy = "dump and restore existing data";
-            warn(format!("{package} sorts text differently from Debian's image: {remedy}"));
-        }
         let mut commands = document.lines_up_to(document.target).flat_map(|line| &line.commands);
         let downloads = commands.any(|command| is_in("curl wget", command.program()));
         let had_glibc = matches!(original.family, Family::Debian | Family::Distroless);
@@ -104,6 +134,19 @@ impl Pinned {
         }
         if is_in("java jre", &original.software) && had_glibc {
             warn(format!("{package} has musl: update any jar whose native library is only for glibc"));
+        }
+        if original.software == "postgresql" && original.family == Family::Debian {
+            let text = format!(
+                "{package} sorts text differently from Debian's image: dump and restore existing data"
+            );
+            remarks.push(Remark::Question(text));
+        }
+        if original.family == Family::Distroless
+            && !original.tag.contains("debug")
+            && package.base() != "static"
+        {
+            let remedy = "a static program can use pallet/static";
+            remarks.push(Remark::Question(format!("{package} has a shell, unlike distroless: {remedy}")));
         }
         remarks
     }

@@ -198,6 +198,11 @@ impl<'s> Stage<'s, '_> {
         self.outcome.remark(offset, Remark::Warning(text));
     }
 
+    /// Notes a difference to which the user must agree.
+    fn ask(&mut self, offset: usize, text: String) {
+        self.outcome.remark(offset, Remark::Question(text));
+    }
+
     /// Leaves something for the user to do.
     fn leave(&mut self, offset: usize, what: &str, remedy: &str) {
         self.outcome.remark(offset, Remark::Obstacle(format!("cannot translate {what}: {remedy}")));

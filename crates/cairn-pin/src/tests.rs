@@ -6,6 +6,7 @@
 //! | `file NAME: ` | a line of another file in the project |
 //! | `older` | the publisher serves the images of cairn 0.2.0, and the table that came with them |
 //! | `left: ` | the beginning of an obstacle, from its line number on; all of them are listed |
+//! | `asks: ` | a part of some question |
 //! | `says: `, `never: ` | a part of some warning or suggestion, or of none |
 
 use std::fs;
@@ -98,17 +99,20 @@ fn check(case: &str, newline: &str) -> Option<String> {
         fs::write(&path, fs::read_to_string(&path).unwrap_or_default() + line + "\n").expect("a file");
     }
     let is_older = marked("older").next().is_some();
-    let (text, Remarks { warnings, suggestions, obstacles }) = pin(dir.path(), &side('-'), is_older);
+    let (text, Remarks { warnings, questions, suggestions, obstacles }) =
+        pin(dir.path(), &side('-'), is_older);
+    let asked = questions.join("\n");
     let said = [warnings, suggestions].concat().join("\n");
     let is_right = abbreviated(&text) == side('+')
         && marked("says: ").all(|part| said.contains(part))
-        && !marked("never: ").any(|part| said.contains(part))
+        && marked("asks: ").all(|part| asked.contains(part))
+        && !marked("never: ").any(|part| said.contains(part) || asked.contains(part))
         && marked("left: ").count() == obstacles.len()
         && marked("left: ")
             .zip(&obstacles)
             .all(|(start, found)| found.contains(&format!("Dockerfile:{start}")));
     if !is_right {
-        return Some(format!("{case}got:\n{}{said}\n{obstacles:#?}", abbreviated(&text)));
+        return Some(format!("{case}got:\n{}{said}\n{asked}\n{obstacles:#?}", abbreviated(&text)));
     }
     let (again, _) = pin(dir.path(), &text, is_older);
     (again != text).then(|| format!("{case}a second run gave:\n{}", abbreviated(&again)))
@@ -150,11 +154,4 @@ fn whatever_will_break_is_named_with_its_line() {
 #[test]
 fn warnings_and_hints_fit_the_project() {
     check_all("remarks.txt");
-}
-
-#[test]
-fn a_version_in_a_tag_follows_the_new_digest() {
-    for (old, new) in [("h:80/a", "h:80/a"), ("h/a:latest", "h/a:latest"), ("h:80/a:1", "h:80/a:2")] {
-        assert_eq!(retagged(old, "2"), new);
-    }
 }

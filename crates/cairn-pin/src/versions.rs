@@ -7,6 +7,18 @@ use cairn_core::tree::Name;
 use super::outcome::Remark;
 use super::{is_in, pallets};
 
+/// The packages of languages and servers. Every pallet counts too, except for the two plain ones.
+const VERSIONED: &str = "caddy clojure elixir erlang go haproxy httpd lua mariadb memcached nginx node openjdk perl \
+    php postgresql python r redis ruby rust uv valkey";
+
+/// Whether another series of this package needs the user's consent.
+pub fn matters(package: &Name) -> bool {
+    match package.group() {
+        "pallet" => !is_in("base static", package.base()),
+        _ => is_in(VERSIONED, pallets::software(package)),
+    }
+}
+
 /// The dotted number that a text begins with.
 pub fn leading(text: &str) -> Option<&str> {
     if !text.starts_with(|c: char| c.is_ascii_digit()) {
@@ -27,7 +39,7 @@ pub fn compare(a: &str, b: &str) -> Ordering {
 
 /// The part of a version within which releases are compatible.
 pub fn series(software: &str, version: &str) -> String {
-    let parts = if is_in("erlang gcc java jre node postgresql", software) { 1 } else { 2 };
+    let parts = if is_in("erlang gcc java jre node openjdk postgresql", software) { 1 } else { 2 };
     version.split('.').take(parts).collect::<Vec<_>>().join(".")
 }
 
@@ -42,36 +54,19 @@ pub fn of_unknown(package: &Name, version: &str) -> Remark {
     Remark::Warning(format!("{package} has version {version}; if the old image was newer, {risk}"))
 }
 
-/// The remark on a publisher's new image. An update within a pallet's series needs none.
-pub fn of_update(package: &Name, old: &str, new: &str) -> Option<Remark> {
-    let is_new_series = compare(new, &series(pallets::software(package), old)).is_ne();
-    let is_downgrade = compare(new, old).is_lt();
-    let is_major_update = is_new_series && package.group() == "pallet";
-    if is_downgrade || is_major_update { of_change(package, old, new) } else { None }
-}
-
-/// What the user must know about getting `version` instead of `wanted`.
+/// What the user must know about getting `version` instead of `wanted`. Later fixes of a series need no remark.
 pub fn of_change(package: &Name, wanted: &str, version: &str) -> Option<Remark> {
     let software = pallets::software(package);
     let change = format!("{package} has version {version}, not {wanted}");
-    match compare(version, &series(software, wanted)) {
-        Ordering::Equal if !is_in_series(software, wanted, version) => Some(of_unknown(package, version)),
-        Ordering::Equal => match compare(version, wanted) {
-            Ordering::Less => Some(Remark::Warning(format!("{change}: it lacks the later fixes"))),
-            Ordering::Equal => None,
-            Ordering::Greater => Some(Remark::Warning(change)),
-        },
-        // These languages and most libraries keep old code working.
-        Ordering::Greater if package.group() != "pallet" || is_in("go rust", software) => {
-            Some(Remark::Warning(change))
+    let text = match compare(version, &series(software, wanted)) {
+        Ordering::Equal if !is_in_series(software, wanted, version) => {
+            return Some(of_unknown(package, version));
         }
-        order => {
-            let text = format!("{change}: {}", consequence(software, order));
-            let affects_data =
-                is_in("mariadb postgresql", software) || order.is_lt() && is_in("redis valkey", software);
-            Some(if affects_data { Remark::Obstacle(text) } else { Remark::Warning(text) })
-        }
-    }
+        Ordering::Equal if compare(version, wanted).is_lt() => format!("{change}: it lacks the later fixes"),
+        Ordering::Equal => return None,
+        order => format!("{change}: {}", consequence(software, order)),
+    };
+    Some(if matters(package) { Remark::Question(text) } else { Remark::Warning(text) })
 }
 
 fn consequence(software: &str, ours: Ordering) -> &'static str {

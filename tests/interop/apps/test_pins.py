@@ -21,20 +21,20 @@ class Pins(ApplicationTest):
         self.write("Dockerfile", f"FROM {HOST}/{TOP}\nCOPY . /app\n")
         self.cairn("pin", "Dockerfile", *self.site)
 
-    def test_pin_changes_nothing_but_the_digests(self) -> None:
+    def test_pin_changes_nothing_but_the_tags_and_digests(self) -> None:
         def text(top: str, base: str, digits: str) -> str:
             return (
                 f'\ufeff# é {HOST}/{TOP}\r\nARG IMAGE="{HOST}/{TOP}{top}"\r\nARG HEX={digits}\r\nfrom  $IMAGE  as a\r\n'
-                f"ONBUILD RUN a \\\r\n b\r\nFROM {HOST}/{BASE}@sha256:${{HEX}}\r\nCOPY --from=a / /\r\n"
-                f"RUN --mount=from={HOST}/{BASE}:latest{base},target=/m <<END\r\nFROM {HOST}/{TOP}\r\nEND"
+                f"ONBUILD RUN a \\\r\n b\r\nFROM {HOST}/{BASE}:1@sha256:${{HEX}}\r\nCOPY --from=a / /\r\n"
+                f"RUN --mount=from={HOST}/{BASE}{base},target=/m <<END\r\nFROM {HOST}/{TOP}\r\nEND"
             )
 
-        self.write("Dockerfile", text("", "", "0")).chmod(0o600)
+        self.write("Dockerfile", text("", ":latest", "0")).chmod(0o600)
         self.write("cairn.toml", "# Ours.\n")
         self.cairn("pin", "--from", HOST, "--unvouched", status=4)
-        self.assertIn("Dockerfile:5: ONBUILD", self.cairn("pin", *self.site))
+        self.assertIn("Dockerfile:5: ONBUILD", self.cairn("pin", *self.site, status=3))
         top, base = map(self.world.recorded, (TOP, BASE))
-        self.assertEqual(self.read("Dockerfile"), text(f"@{top}", f"@{base}", base[7:]))
+        self.assertEqual(self.read("Dockerfile"), text(f":1@{top}", f":1@{base}", base[7:]))
         self.assertEqual((self.dir / "Dockerfile").stat().st_mode & 0o777, 0o600)
         self.assertEqual(
             self.read("cairn.toml"),
@@ -144,13 +144,14 @@ class Pins(ApplicationTest):
             "COPY --from=build /usr/local/lib/python3.12/site-packages /p\n",
         )
         self.cairn("pin", "--from", HOST, status=4)
-        said = self.cairn("pin", "--from", HOST, "--unvouched")
+        said = self.cairn("pin", "--from", HOST, "--unvouched", "--yes", status=3)
+        self.assertIn("the package a", self.cairn("pin", "--check", status=3))
         self.assertEqual(
             re.sub("@sha256:[0-9a-f]{64}", "@", self.read("Dockerfile")).replace(
                 HOST, ""
             ),
-            "FROM /user/jq@ AS jq\nFROM /pallet/go-dev:3.13.1@\nFROM stagex/user-none@\n"
-            "FROM /pallet/python-dev:3.13.1@ AS build\nRUN apt-get install -y a\nFROM /pallet/python@\n"
+            "FROM /user/jq:3.13.1@ AS jq\nFROM /pallet/go-dev:3.13.1@\nFROM stagex/user-none@\n"
+            "FROM /pallet/python-dev:3.13.1@ AS build\nRUN apt-get install -y a\nFROM /pallet/python:3.13.1@\n"
             'USER 0:0\nWORKDIR /\nENTRYPOINT []\nCMD ["python3"]\n'
             "COPY --from=jq /usr/bin/jq /nsm.ko /\nCOPY --from=build /usr/local/lib/python3.13/site-packages /p\n",
         )
@@ -160,6 +161,33 @@ class Pins(ApplicationTest):
         self.assertIn("\n RUN apt-get install -y a\n-FROM python\n", said)
         self.assertIn("not 3.12", said)
         self.assertRegex(self.cairn("build", "--target=jq", "."), "Warning.*nobody has signed this image")
+
+    def test_another_series_needs_consent_even_if_the_old_pin_has_no_tag(self) -> None:
+        self.unsigned({"pallet/python": "/a"})
+        pin = ["pin", "--from", HOST, "--unvouched"]
+        self.write("Dockerfile", "FROM pallet/python\n")
+        self.cairn(*pin)
+        old = self.read("Dockerfile").replace(":3.13.1@", "@")
+        self.digest()
+        for version, status in ("3.13.2", 0), ("3.14.0", 2):
+            self.world.define("pallet/python", version)
+            self.world.cairn("ada", "build", "--update")
+            self.world.publish()
+            self.write("Dockerfile", old)
+            said = self.cairn(*pin, status=status, CAIRN_YES="")
+        self.assertRegex(said, "(?s)has version 3.14.0, not 3.13.1.*--yes")
+        self.assertEqual(self.read("Dockerfile"), old)
+        self.cairn(*pin, "--yes", CAIRN_YES="")
+        self.assertIn("/pallet/python:3.14.0@", self.read("Dockerfile"))
+
+    def test_a_misspelt_name_in_our_groups_is_not_looked_up_elsewhere(self) -> None:
+        self.unsigned({"pallet/python": "/a"})
+        self.write("../bin/skopeo", f"#!/bin/sh\ntouch '{self.root}/asked'; exit 1\n").chmod(0o755)
+        for name in "pallet/pyhton", "docker.io/user/none:1", "localhost/core/None":
+            self.write("Dockerfile", f"FROM {name}\n")
+            said = self.cairn("pin", "--from", HOST, "--unvouched", status=1, PATH=f"{self.root}/bin:/usr/bin:/bin")
+            self.assertIn("the publisher has no such image", said)
+        self.assertFalse((self.root / "asked").exists())
 
     def test_a_later_run_corrects_paths_and_installs_packages_by_the_publishers_names(
         self,

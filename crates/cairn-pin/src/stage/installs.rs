@@ -8,7 +8,7 @@ use crate::line::Line;
 use crate::package_manager::{self, Operation};
 use crate::package_names::{BUILT_IN, Match, Replacement};
 use crate::shell::{Command, Token};
-use crate::{is_in, pallets};
+use crate::{is_in, pallets, versions};
 
 /// Packages whose replacement lacks something in particular.
 const DIFFERENCES: [(&str, &str); 7] = [
@@ -48,7 +48,7 @@ impl Stage<'_, '_> {
             unwanted.push(match Operation::of(command) {
                 Some(Operation::Install(words)) => self.install(line, command, &words),
                 Some(Operation::Remove(words)) => {
-                    self.warn_of_removal(line, &words);
+                    self.ask_about_removal(line, &words);
                     true
                 }
                 Some(Operation::Housekeeping) => true,
@@ -94,9 +94,9 @@ impl Stage<'_, '_> {
             }
             replaced.push(&word.range);
             if word.value.contains(['=', '<', '~']) {
-                self.warn(offset, format!("{} becomes the publisher's current version", word.value));
+                self.ask(offset, format!("{} becomes the publisher's current version", word.value));
             } else if word.raw.contains('$') {
-                self.warn(offset, format!("changing {} no longer changes what is installed", word.raw));
+                self.ask(offset, format!("changing {} no longer changes what is installed", word.raw));
             }
         }
         // The distributions' build tools depend on Java, while ours take whichever Java the stage has.
@@ -123,6 +123,9 @@ impl Stage<'_, '_> {
             return false;
         };
         self.insert_before(line, &copies);
+        if !copies.is_empty() {
+            self.ask_about_version(offset, name, &found.packages[0]);
+        }
         if let Some(adapter) = lookup(&ADAPTERS, name)
             && self.state.done.insert(adapter)
         {
@@ -138,6 +141,22 @@ impl Stage<'_, '_> {
         };
         self.warn(offset, format!("{name} becomes {ours}: {caveat}"));
         true
+    }
+
+    /// A distribution has its own series of each language and server. A client or a library may be newer.
+    fn ask_about_version(&mut self, offset: usize, name: &str, package: &Name) {
+        let Some((_, version)) = self.pinner.catalogues.first().and_then(|first| first.images.get(package))
+        else {
+            return;
+        };
+        let is_stated = name.contains(&versions::series(pallets::software(package), version));
+        let is_part = name.contains("client") || name.starts_with("lib");
+        if self.original().is_some() && versions::matters(package) && !is_stated && !is_part {
+            self.ask(
+                offset,
+                format!("{name} becomes {package} {version}, whichever series the old image installed"),
+            );
+        }
     }
 
     /// The file asks for these packages by name, so the pallet is checked before one of them is left out.
@@ -158,7 +177,7 @@ impl Stage<'_, '_> {
             .collect()
     }
 
-    fn warn_of_removal(&mut self, line: &Line, words: &[&Token]) {
+    fn ask_about_removal(&mut self, line: &Line, words: &[&Token]) {
         let commands = self.document.lines_up_to(self.index).flat_map(|line| &line.commands);
         let mut installed =
             commands.filter(|one| one.runs("apk apt apt-get", "add install")).flat_map(Command::arguments);
@@ -167,7 +186,7 @@ impl Stage<'_, '_> {
             let names = words.iter().map(|word| word.value.as_str()).collect::<Vec<_>>().join(" ");
             let text =
                 format!("packages are no longer removed ({names}): to ship less, build in an earlier stage");
-            self.warn(line.range.start, text);
+            self.ask(line.range.start, text);
         }
     }
 }

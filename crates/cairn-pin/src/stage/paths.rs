@@ -66,7 +66,10 @@ impl Stage<'_, '_> {
             self.follow_move(&range(source.span()), image);
         }
         let (_, is_unchanged) = self.document.origin(self.index, from);
-        if is_unchanged && let Err(why) = self.find_sources(image, &copy.transfer.sources) {
+        if is_unchanged
+            && !self.pinner.check
+            && let Err(why) = self.find_sources(image, &copy.transfer.sources)
+        {
             self.warn(
                 line.range.start,
                 format!("cannot check these paths: {}; run cairn pin again later", why.what),

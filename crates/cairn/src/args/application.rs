@@ -1,6 +1,6 @@
 //! The options for applications.
 
-use super::SiteArgs;
+use super::{Consent, SiteArgs};
 use clap::Args;
 use std::path::PathBuf;
 
@@ -60,12 +60,14 @@ pub struct Pin {
     pub file: PathBuf,
     #[command(flatten)]
     pub site: SiteArgs,
-    /// Change nothing, and fail if a pin is missing, stale or withdrawn
+    /// Change nothing, and fail if a pin is missing, stale or withdrawn, or a problem is left
     #[arg(long)]
     pub check: bool,
     /// Also pin images that lack signatures
     #[arg(long)]
     pub unvouched: bool,
+    #[command(flatten)]
+    pub consent: Consent,
 }
 
 #[derive(Debug, Args)]

@@ -28,7 +28,13 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     let pinner =
         Pinner { from: &from, catalogues: &catalogues, unvouched: args.unvouched, check: args.check };
     let outcome = pinner.plan(&document, &settings);
+    let remarks = outcome.remarks();
     if !args.check {
+        if !remarks.questions.is_empty() {
+            // The answer rests on these lines, so --quiet does not hide them.
+            eprintln!("The result would differ:\n  {}", visible(remarks.questions.join("\n  ")));
+            args.consent.agree("Accept these differences?", Failure::failed("nothing was pinned"))?;
+        }
         let before = settings.publishers.clone();
         outcome.apply(&mut settings)?;
         cairn_build::gc::pins::remember(workspace.store()?, &file)?;
@@ -36,14 +42,14 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
             output.note(&format!("{SETTINGS} now names the root in force at {address}; commit it"));
         }
     }
-    report(&outcome, args.check, output)
+    report(&outcome, remarks, args.check, output)
 }
 
-fn report(outcome: &Outcome<'_>, check: bool, output: Output) -> Result<()> {
+fn report(outcome: &Outcome<'_>, remarks: Remarks, check: bool, output: Output) -> Result<()> {
     let (changes, problems) = (outcome.changes(), outcome.problems());
-    let Remarks { warnings, suggestions, obstacles } = outcome.remarks();
+    let Remarks { warnings, questions, suggestions, obstacles } = remarks;
     if output.json {
-        let warnings = [&warnings[..], &obstacles].concat();
+        let warnings = [&questions[..], &warnings, &obstacles].concat();
         print_json(&Value::of(&json!({
             "event": "pins", "changes": changes, "warnings": warnings, "left": obstacles, "suggestions": suggestions
         })));
@@ -52,7 +58,7 @@ fn report(outcome: &Outcome<'_>, check: bool, output: Output) -> Result<()> {
             true => print!("{}", visible(outcome.diff())),
             false => changes.iter().for_each(|change| println!("{}", visible(change))),
         }
-        warnings.iter().for_each(|warning| output.warn(warning));
+        questions.iter().filter(|_| check).chain(&warnings).for_each(|warning| output.warn(warning));
         suggestions.iter().for_each(|suggestion| output.note(&format!("Hint: {suggestion}")));
         if changes.is_empty() && problems.is_empty() {
             output.note("The pins are current");
@@ -62,17 +68,15 @@ fn report(outcome: &Outcome<'_>, check: bool, output: Output) -> Result<()> {
                 count(changes.len(), "change")
             ));
         }
-        if !obstacles.is_empty() {
-            output.warn(&format!(
-                "{} left for you:\n  {}",
-                count(obstacles.len(), "problem"),
-                obstacles.join("\n  ")
-            ));
-        }
     }
     if let Some(worst) = problems.iter().max_by_key(|problem| problem.kind.status()) {
         let what = format!("{} without an acceptable pin", count(problems.len(), "image"));
-        return Err(Failure { what, causes: problems.iter().map(Failure::line).collect(), ..worst.clone() });
+        let causes = problems.iter().map(Failure::line).chain(obstacles).collect();
+        return Err(Failure { what, causes, ..worst.clone() });
+    }
+    if !obstacles.is_empty() {
+        let what = format!("{} left for you", count(obstacles.len(), "problem"));
+        return Err(Failure { causes: obstacles, ..Failure::new(Kind::Differs, what) });
     }
     if check && !changes.is_empty() {
         return Err(Failure::new(Kind::Differs, count(changes.len(), "stale pin")).suggest("pin"));
