@@ -123,11 +123,6 @@ impl Catalogue {
         }
     }
 
-    #[cfg(test)]
-    pub(crate) fn with_table(self, table: &str) -> Catalogue {
-        Catalogue { package_names: table.to_owned().into(), ..self }
-    }
-
     /// The publisher's table of other distributions' package names, which is not signed. Empty if it has none.
     pub(crate) fn package_names(&self, from: &Publishers<'_>) -> &str {
         let read = |place: &String| String::from_utf8(document(from.store, place, PACKAGE_NAMES).ok()?).ok();

@@ -33,26 +33,12 @@ pub fn find<'a>(name: &str, published: impl FnOnce() -> &'a str) -> Option<Repla
     })
 }
 
-/// Whether an image has a package or a path, by its publisher's table.
+/// Whether an image has a package, by its publisher's table. A publisher need not serve one.
 pub fn contains(published: &str, image: &Name, package: &str) -> bool {
-    // A table without such rows was published before the pallets gained what is marked with a plus.
-    if content_rows(published).next().is_some() {
-        contents(published, image).any(|listed| listed.trim_start_matches('+') == package)
-    } else {
-        contents(BUILT_IN, image).any(|listed| listed == package)
-    }
-}
-
-/// The official image's paths that ours has gained since this publisher's was built.
-pub fn lacking_paths<'a>(published: &'a str, image: &'a Name) -> impl Iterator<Item = &'a str> {
-    let paths = contents(BUILT_IN, image).filter_map(|listed| listed.strip_prefix('+'));
-    paths.filter(|path| path.starts_with('/') && !contains(published, image, path))
-}
-
-fn contents<'a>(table: &'a str, image: &'a Name) -> impl Iterator<Item = &'a str> {
+    let table = if content_rows(published).next().is_some() { published } else { BUILT_IN };
     let own =
         content_rows(table).filter(|(images, _)| list(images).any(|pattern| glob(pattern, image.as_str())));
-    own.flat_map(|(_, names)| list(names))
+    own.flat_map(|(_, names)| list(names)).any(|listed| listed.trim_start_matches('+') == package)
 }
 
 /// No other distribution has a slash in a package's name.
@@ -104,7 +90,6 @@ mod tests {
             (own, "core/node", false),
             ("user/jq\tjq\tjq\n", "core/node", true),
             (BUILT_IN, "user/yarn", true),
-            ("", "user/yarn", false),
         ] {
             assert_eq!(contains(published, &node, package), expected, "{published}: {package}");
         }

@@ -4,7 +4,6 @@
 //! |---|---|
 //! | a space, `-`, `+` | a line that stays, goes or is added; pins are shortened to the package's name |
 //! | `file NAME: ` | a line of another file in the project |
-//! | `older` | the publisher serves the images of cairn 0.2.0, and the table that came with them |
 //! | `left: ` | the beginning of an obstacle, from its line number on; all of them are listed |
 //! | `asks: ` | a part of some question |
 //! | `says: `, `never: ` | a part of some warning or suggestion, or of none |
@@ -63,13 +62,11 @@ pub fn offline(store: &Store) -> Publishers<'_> {
 }
 
 /// Pins a Dockerfile with this text in `dir`.
-fn pin(dir: &Path, text: &str, is_older: bool) -> (String, Remarks) {
+fn pin(dir: &Path, text: &str) -> (String, Remarks) {
     let store = Store::open(&dir.join("store")).expect("a store");
     let from = offline(&store);
     fs::write(dir.join("Dockerfile"), text).expect("a file");
-    let mut publisher = catalogue().with_table(if is_older { "" } else { package_names::BUILT_IN });
-    publisher.images.retain(|name, _| !is_older || !is_in("corepack shadow yarn", name.base()));
-    let (settings, catalogues) = (Settings::default(), [publisher]);
+    let (settings, catalogues) = (Settings::default(), [catalogue()]);
     let document = Document::read(&dir.join("Dockerfile"), &settings).expect(text);
     let pinner = Pinner { from: &from, catalogues: &catalogues, unvouched: true, check: false };
     let outcome = pinner.plan(&document, &settings);
@@ -98,9 +95,7 @@ fn check(case: &str, newline: &str) -> Option<String> {
         fs::create_dir_all(path.with_file_name("")).expect("a directory");
         fs::write(&path, fs::read_to_string(&path).unwrap_or_default() + line + "\n").expect("a file");
     }
-    let is_older = marked("older").next().is_some();
-    let (text, Remarks { warnings, questions, suggestions, obstacles }) =
-        pin(dir.path(), &side('-'), is_older);
+    let (text, Remarks { warnings, questions, suggestions, obstacles }) = pin(dir.path(), &side('-'));
     let asked = questions.join("\n");
     let said = [warnings, suggestions].concat().join("\n");
     let is_right = abbreviated(&text) == side('+')
@@ -114,7 +109,7 @@ fn check(case: &str, newline: &str) -> Option<String> {
     if !is_right {
         return Some(format!("{case}got:\n{}{said}\n{asked}\n{obstacles:#?}", abbreviated(&text)));
     }
-    let (again, _) = pin(dir.path(), &text, is_older);
+    let (again, _) = pin(dir.path(), &text);
     (again != text).then(|| format!("{case}a second run gave:\n{}", abbreviated(&again)))
 }
 

@@ -6,11 +6,10 @@ use cairn_core::containerfile::{Kind, Word};
 
 use super::{Stage, State};
 use crate::account_command::AccountCommand;
+use crate::is_in;
 use crate::line::{Line, range, words};
 use crate::original::Family;
-use crate::package_names::lacking_paths;
 use crate::shell::{Command, Operator, Token};
-use crate::{Pinned, is_in};
 
 /// Accounts of `core/filesystem` whose names or ids are free in the official images. Each is a user and a group.
 const OURS: [(&str, &str); 6] = [
@@ -279,18 +278,10 @@ impl Stage<'_, '_> {
         let commands = line.commands.iter().filter(|command| is_in(programs, command.program()));
         let named: Vec<_> =
             commands.flat_map(Command::arguments).chain([&*owner_text]).flat_map(words).collect();
-        let (offset, was_node) =
-            (line.range.start, self.original().is_some_and(|original| original.name == "node"));
+        let offset = line.range.start;
         let needs_nonroot = self.was(Family::Distroless) && named.contains(&"nonroot");
         if needs_nonroot && let Some(word) = owner {
             self.outcome.edits.replace(range(word.span()), "65532:65532");
-        } else if was_node && named.contains(&"node") {
-            let lacks_account = |base: &Pinned| {
-                lacking_paths(self.pinner.table_of(base), &base.package).any(|path| path == "/home/node")
-            };
-            if self.base().is_some_and(lacks_account) {
-                self.leave(offset, "the account node", "the publisher's pallet lacks it; write 1000");
-            }
         } else if self.was(Family::Debian)
             && named.contains(&"www-data")
             && self.state.done.insert("www-data")

@@ -10,7 +10,6 @@ use cairn_core::failure::Result;
 use super::Stage;
 
 use crate::line::{Line, places, range};
-use crate::package_names::lacking_paths;
 use crate::{Pinned, pallets, versions};
 
 /// Directories that other distributions merge or prefer. A file of one may be in any other of its row.
@@ -38,23 +37,6 @@ impl Stage<'_, '_> {
         // The file at the old path has no pool, and the one at the new path includes it.
         if line.is_start_command() && self.original().is_some_and(|original| original.software == "php") {
             self.replace_path(&own, "/usr/local/etc/php-fpm.conf", "/etc/php-fpm.conf");
-        }
-        if self.has_moved() {
-            self.name_lacking_paths(line);
-        }
-    }
-
-    /// Our images have links at the official paths, but a publisher may still serve older ones.
-    fn name_lacking_paths(&mut self, line: &Line) {
-        for (catalogue, image) in self.outcome.used.clone() {
-            for path in lacking_paths(catalogue.package_names(self.pinner.from), &image) {
-                let remedy =
-                    format!("the publisher's {image} lacks it; ask for a newer one, or use another path");
-                if places(&line.text, path).next().is_some() {
-                    self.leave(line.range.start, path, &remedy);
-                }
-                self.name_file_with(line.range.start, path, &remedy);
-            }
         }
     }
 
@@ -107,18 +89,15 @@ impl Stage<'_, '_> {
     }
 
     fn move_path(&mut self, part: &Range<usize>, old: &str, new: &str) {
-        if old != new {
-            self.replace_path(part, old, new);
-            self.name_file_with(part.start, old, &format!("if it runs in this image, write {new}"));
+        if old == new {
+            return;
         }
-    }
-
-    fn name_file_with(&mut self, offset: usize, path: &str, remedy: &str) {
-        if self.outcome.searched.insert(path.to_owned())
-            && let Some(file) = self.project.file_with(path)
+        self.replace_path(part, old, new);
+        if self.outcome.searched.insert(old.to_owned())
+            && let Some(file) = self.project.file_with(old)
         {
             let file = file.strip_prefix(".").unwrap_or(&file).display();
-            self.warn(offset, format!("{file} uses {path}: {remedy}"));
+            self.warn(part.start, format!("{file} uses {old}: if it runs in this image, write {new}"));
         }
     }
 
