@@ -2,8 +2,7 @@
 
 use std::ops::Range;
 
-/// The number of unchanged lines on each side of a change in a diff.
-const CONTEXT: usize = 2;
+use similar::TextDiff;
 
 pub struct Edits<'a> {
     text: &'a str,
@@ -67,17 +66,12 @@ impl<'a> Edits<'a> {
     }
 
     pub fn apply(&self) -> String {
-        self.apply_within(0..self.text.len())
-    }
-
-    fn apply_within(&self, part: Range<usize>) -> String {
-        let (mut result, mut done) = (String::new(), part.start);
-        let is_inside = |old: &Range<usize>| part.contains(&old.start) || part.end == self.text.len();
-        for (old, new) in self.iter().filter(|(old, _)| old.start >= part.start && is_inside(old)) {
+        let (mut result, mut done) = (String::new(), 0);
+        for (old, new) in self.iter() {
             result.extend([&self.text[done..old.start], new]);
             done = old.end;
         }
-        result + &self.text[done..part.end]
+        result + &self.text[done..]
     }
 
     /// The number of the line that an offset of the old text is on after the edits.
@@ -91,66 +85,13 @@ impl<'a> Edits<'a> {
         number
     }
 
-    /// Every line of both texts, with a space, `-` or `+` in front.
-    fn marked_lines(&self) -> Vec<String> {
-        let mut parts: Vec<Range<usize>> = Vec::new();
-        for part in self.iter().map(|(old, _)| self.whole_lines(old)) {
-            match parts.last_mut() {
-                Some(last) if part.start <= last.end => last.end = part.end,
-                _ => parts.push(part),
-            }
-        }
-        let (mut lines, mut done) = (Vec::new(), 0);
-        for part in parts {
-            lines.extend(marked(' ', self.text[done..part.start].lines()));
-            done = part.end;
-            lines.extend(compare(&self.text[part.clone()], &self.apply_within(part)));
-        }
-        lines.extend(marked(' ', self.text[done..].lines()));
-        lines
-    }
-
     /// The edits as a unified diff, for people to read.
     pub fn diff(&self, path: &str) -> String {
-        let lines = self.marked_lines();
-        let mut hunks: Vec<Range<usize>> = Vec::new();
-        for index in (0..lines.len()).filter(|index| !lines[*index].starts_with(' ')) {
-            let hunk = index.saturating_sub(CONTEXT)..lines.len().min(index + CONTEXT + 1);
-            match hunks.last_mut() {
-                Some(last) if hunk.start <= last.end => last.end = hunk.end,
-                _ => hunks.push(hunk),
-            }
-        }
-        let mut diff = format!("--- {path}\n+++ {path}\n");
-        for hunk in hunks {
-            let side = |other: char| {
-                let count = |lines: &[String]| lines.iter().filter(|line| !line.starts_with(other)).count();
-                format!("{},{}", count(&lines[..hunk.start]) + 1, count(&lines[hunk.clone()]))
-            };
-            diff += &format!("@@ -{} +{} @@\n{}\n", side('+'), side('-'), lines[hunk.clone()].join("\n"));
-        }
-        diff
+        let new = self.apply();
+        let (old, new): (Vec<_>, Vec<_>) = (self.text.lines().collect(), new.lines().collect());
+        let diff = TextDiff::from_slices(&old, &new);
+        diff.unified_diff().context_radius(2).missing_newline_hint(false).header(path, path).to_string()
     }
-}
-
-fn marked<'a>(mark: char, lines: impl Iterator<Item = &'a str>) -> impl Iterator<Item = String> {
-    lines.map(move |line| format!("{mark}{line}"))
-}
-
-/// Marks the lines of two short texts. An old line counts as kept if it is among the remaining new ones.
-fn compare(old: &str, new: &str) -> Vec<String> {
-    let (mut lines, mut new) = (Vec::new(), new.lines());
-    for line in old.lines() {
-        match new.clone().position(|other| other == line) {
-            Some(added) => {
-                lines.extend(marked('+', new.by_ref().take(added)));
-                lines.extend(marked(' ', new.by_ref().take(1)));
-            }
-            None => lines.push(format!("-{line}")),
-        }
-    }
-    lines.extend(marked('+', new));
-    lines
 }
 
 #[cfg(test)]
