@@ -48,7 +48,8 @@ pub fn uses_compiler(line: &Line, original: &Original, project: &Project) -> boo
     let compiles_dependencies = || {
         line.runs("bundle gem", "install")
             || line.commands.iter().any(|command| command.program() == "make")
-            || installs_python_packages(line) && line.text.contains("--no-binary")
+            || installs_python_packages(line)
+                && (line.text.contains("--no-binary") || !project.is_pure_python())
             || installs_node_packages(line) && project.has_node_addon()
     };
     compiles_directly || original.has_build_tools() && compiles_dependencies()

@@ -54,6 +54,8 @@ pub struct Pinner<'a> {
     pub from: &'a Publishers<'a>,
     /// The publishers that the file names. Images from stagex and Docker's official ones move to the first.
     pub catalogues: &'a [Catalogue],
+    /// The names that `--build-context` will give a meaning.
+    pub contexts: &'a [&'a str],
     pub unvouched: bool,
     /// Only look: images from elsewhere that have a digest are left as they are.
     pub check: bool,
@@ -63,7 +65,10 @@ impl<'a> Pinner<'a> {
     pub fn plan(&self, document: &'a Document, settings: &Settings) -> Outcome<'a> {
         let (mut outcome, project) = (Outcome::new(document), Project::of(document));
         let (mut pinned, mut foreign) = (BTreeMap::new(), Vec::new());
-        let is_image = |image: &Use<'_>| !cairn_locks::is_lock(&settings.locks, &image.name);
+        let is_image = |image: &Use<'_>| {
+            !cairn_locks::is_lock(&settings.locks, &image.name)
+                && !self.contexts.contains(&image.name.as_str())
+        };
         for image in document.uses().into_iter().filter(is_image) {
             let start = image.range().start;
             let base = document.cross_base(start).filter(|_| image.is_added).and_then(|at| pinned.get(&at));
@@ -241,7 +246,7 @@ impl<'a> Pinner<'a> {
                     .hint("choose another image, or add --unvouched to pin it as its registry has it now"));
             }
             let hint =
-                "check the name; if it stands for a local image, give it to cairn build with --build-context";
+                "check the name; if it stands for a local image, give --build-context to pin and to build";
             let digest = images::resolve_tag(&image.name).map_err(|why| failure.cause(why).hint(hint))?;
             outcome.set(image, &image.name, digest);
         }

@@ -58,10 +58,17 @@ impl Original {
         let (family, name, software, version) = match repository.split('/').collect::<Vec<_>>()[..] {
             _ if tag.contains("apache") || tag.contains("windows") => return None,
             [_, .., "stagex", name] => (Family::Stagex, name, stagex(name), Some(tag)),
-            [_, .., "library", name] | [_, name @ "valkey", "valkey"] | ["docker.io", name] => {
+            [_, .., "library", name]
+            | [_, name @ "valkey", "valkey"]
+            | ["docker.io", name]
+            | ["docker.io", "amd64" | "arm64v8", name] => {
                 let java = || ["temurin-", "corretto-", "jdk-", "sapmachine-"].into_iter().find_map(after);
                 let software = if tag.contains("jre") { "jre" } else { renamed(&OFFICIAL, name) };
                 (distribution, name, software, if name == "maven" { java() } else { Some(tag) })
+            }
+            // Without a distribution in its tag, it has only the two static programs.
+            [_, "astral-sh" | "astral", "uv"] if tag == "latest" || !tag.contains(char::is_alphabetic) => {
+                (Family::Alpine, "uv", "uv", Some(tag))
             }
             [_, "astral-sh" | "astral", "uv"] => (distribution, "uv", "python", Some(after("python")?)),
             [_, "lukemathwalker", name @ "cargo-chef"] => (distribution, name, "rust", after("rust-")),
@@ -137,7 +144,7 @@ impl Original {
         let dev = format!("pallet/{}-dev", if software == "base" { "gcc" } else { software });
         let is_stagex_package = self.family == Family::Stagex && !self.name.starts_with("pallet-");
         let mut names = Vec::new();
-        if is_stagex_package {
+        if is_stagex_package || software == "uv" {
             if for_building {
                 names.push(dev);
             }

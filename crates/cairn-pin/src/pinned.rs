@@ -137,7 +137,8 @@ impl Pinned {
         }
         if original.software == "postgresql" && original.family == Family::Debian {
             let text = format!(
-                "{package} sorts text differently from Debian's image: dump and restore existing data"
+                "{package} sorts text with ICU, unlike Debian's image: dump and restore existing data, \
+                 and keep the new options wherever you set POSTGRES_INITDB_ARGS"
             );
             remarks.push(Remark::Question(text));
         }

@@ -91,10 +91,12 @@ impl Project {
     }
 
     pub fn has_node_addon(&self) -> bool {
-        let is_addon = |text: &String| {
-            ["node-gyp", "node-pre-gyp", "prebuild-install"].iter().any(|tool| text.contains(tool))
-        };
-        self.files("package.json package-lock.json pnpm-lock.yaml yarn.lock").values().any(is_addon)
+        self.node_files_mention(&["node-gyp", "node-pre-gyp", "prebuild-install"])
+    }
+
+    pub fn node_files_mention(&self, packages: &[&str]) -> bool {
+        let files = self.files("package.json package-lock.json pnpm-lock.yaml yarn.lock");
+        files.values().any(|text| packages.iter().any(|package| text.contains(package)))
     }
 
     pub fn has_git_dependency(&self) -> bool {

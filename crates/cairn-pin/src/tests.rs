@@ -68,7 +68,8 @@ fn pin(dir: &Path, text: &str) -> (String, Remarks) {
     fs::write(dir.join("Dockerfile"), text).expect("a file");
     let (settings, catalogues) = (Settings::default(), [catalogue()]);
     let document = Document::read(&dir.join("Dockerfile"), &settings).expect(text);
-    let pinner = Pinner { from: &from, catalogues: &catalogues, unvouched: true, check: false };
+    let pinner =
+        Pinner { from: &from, catalogues: &catalogues, contexts: &[], unvouched: true, check: false };
     let outcome = pinner.plan(&document, &settings);
     (outcome.edits.apply(), outcome.remarks())
 }

@@ -35,6 +35,7 @@ class Context(ApplicationTest):
             self.assertEqual((out / "note").read_text(), text)
         self.assertEqual(sorted(os.listdir(out)), [".dockerignore", "bin", "link", "note"])
         self.assertEqual((os.readlink(out / "link"), (out / "bin/run").stat().st_mode & 0o777), ("bin/run", 0o755))
+        self.assertIn("equal", self.cairn("reproduce", "--with=none", "--build-context=extra=../@extra", "."))
         self.cairn("build", "--build-context", "extra=../missing", ".", status=2)
 
     def test_arguments_have_the_names_that_docker_allows(self) -> None:

@@ -47,6 +47,11 @@ class OwnTree(ApplicationTest):
         self.cairn("verify", status=4)
         self.assertRegex(self.cairn("status"), r"app/main cannot be trusted until .* unsigned \S*pallet/go")
 
+    def test_pin_leaves_the_name_of_a_context_alone(self) -> None:
+        self.write("Dockerfile", "FROM pallet/go\nCOPY --from=extra . /\n")
+        self.cairn("pin", "--unvouched", "--build-context=extra=../extra")
+        self.assertRegex(self.read("Dockerfile"), "pallet/go:1.2.3@.*\nCOPY --from=extra . /")
+
     def test_compose_builds_what_it_reads(self) -> None:
         self.cairn("compose", "--unvouched", "-o", "Dockerfile.new", "golang", "localhost/core/zlib:1.2.3")
         self.assertIn("localhost/pallet/go:1.2.3@", self.read("Dockerfile.new"))

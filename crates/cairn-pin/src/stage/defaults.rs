@@ -28,6 +28,7 @@ impl Stage<'_, '_> {
             lines.extend(self.entry_point(base, original));
             lines.extend(self.install_prefix().map(str::to_owned));
             lines.extend(self.python_for_uv(base, original));
+            lines.extend(self.sort_order(original));
             if original.name == "maven" && self.document.text.contains("MAVEN_HOME") {
                 lines.push("ENV MAVEN_HOME=/usr/share/maven".to_owned());
             }
@@ -134,6 +135,17 @@ impl Stage<'_, '_> {
             return None;
         }
         Some(format!("ENV UV_PYTHON={}", versions::series("python", &base.version)))
+    }
+
+    /// Debian's PostgreSQL sorts new databases as its LANG says. musl sorts by bytes, so that takes ICU.
+    fn sort_order(&self, original: &Original) -> Option<String> {
+        if original.software != "postgresql" || original.family != Family::Debian {
+            return None;
+        }
+        let language =
+            if self.variables().has("LANG") { self.variables().expand("$LANG") } else { "en_US".to_owned() };
+        let locale = language.split('.').next().filter(|locale| !is_in("C POSIX", locale))?.replace('_', "-");
+        Some(format!("ENV POSTGRES_INITDB_ARGS=\"--locale-provider=icu --icu-locale={locale}\""))
     }
 
     /// Go links statically if it finds no C compiler, as in its Alpine image.

@@ -115,8 +115,19 @@ impl Stage<'_, '_> {
         false
     }
 
-    fn replace_package(&mut self, line: &Line, offset: usize, name: &str) -> bool {
+    pub(super) fn replace_package(&mut self, line: &Line, offset: usize, name: &str) -> bool {
         let found = self.pinner.replacement(name);
+        // All versions of PostgreSQL use the same paths, and each has the library and its headers.
+        if let Some(new) =
+            found.as_ref().and_then(|found| found.packages.first()).filter(|new| is_postgresql(new))
+            && let Some(old) = self.postgresql().filter(|old| old.base() != new.base())
+        {
+            let is_library = name.contains("lib") || name.ends_with("-dev");
+            if !is_library {
+                self.leave(offset, name, &format!("it would overwrite {old}; install only one version"));
+            }
+            return is_library;
+        }
         let copies = found.as_ref().and_then(|found| self.copy_lines(offset, self.missing(&found.packages)));
         let (Some(found), Some(copies)) = (found, copies) else {
             self.leave(offset, &format!("the package {name}"), remedy(name));
@@ -143,6 +154,11 @@ impl Stage<'_, '_> {
         true
     }
 
+    fn postgresql(&self) -> Option<&Name> {
+        let mut packages = self.state.packages.iter().chain(self.base().map(|base| &base.package));
+        packages.find(|package| pallets::software(package) == "postgresql")
+    }
+
     /// A distribution has its own series of each language and server. A client or a library may be newer.
     fn ask_about_version(&mut self, offset: usize, name: &str, package: &Name) {
         let Some((_, version)) = self.pinner.catalogues.first().and_then(|first| first.images.get(package))
@@ -150,7 +166,7 @@ impl Stage<'_, '_> {
             return;
         };
         let is_stated = name.contains(&versions::series(pallets::software(package), version));
-        let is_part = name.contains("client") || name.starts_with("lib");
+        let is_part = name.contains("client") || name == "postgresql-dev" || name.starts_with("lib");
         if self.original().is_some() && versions::matters(package) && !is_stated && !is_part {
             self.ask(
                 offset,
@@ -189,6 +205,10 @@ impl Stage<'_, '_> {
             self.ask(line.range.start, text);
         }
     }
+}
+
+fn is_postgresql(package: &Name) -> bool {
+    is_in("libpq postgresql", pallets::software(package))
 }
 
 /// Whether it adds only what the pallet has. A cross build computes its target, and cargo says if that is missing.

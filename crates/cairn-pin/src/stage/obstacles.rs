@@ -5,6 +5,7 @@ use cairn_core::containerfile::{Copy, Kind, Pair};
 use cairn_core::url::is_url;
 
 use super::Stage;
+use crate::compilers::installs_node_packages;
 use crate::line::{Line, range, words};
 use crate::original::Family;
 use crate::package_manager::{Operation, is_own_path};
@@ -77,6 +78,7 @@ impl Stage<'_, '_> {
         }
         if self.original().is_some() {
             self.check_scripts(line);
+            self.check_prisma(line);
             if let Kind::Env(pairs) = &line.kind {
                 // A missing directory does no harm in a list to search.
                 let is_list = |pair: &&Pair| pair.key.text.ends_with("PATH") && pair.value.text.contains(':');
@@ -107,6 +109,19 @@ impl Stage<'_, '_> {
         let code = self.project.script_lines(line);
         if code.iter().flat_map(|text| words(text)).any(|word| is_in(SHADOW_UTILS, word)) {
             self.require(line.range.start, "user/shadow");
+        }
+    }
+
+    /// Prisma chooses its engines by the ID in /etc/os-release, and knows musl only as Alpine.
+    fn check_prisma(&mut self, line: &Line) {
+        if installs_node_packages(line)
+            && self.project.node_files_mention(&["@prisma/engines"])
+            && !self.document.text.contains("ID=alpine")
+            && self.state.done.insert("prisma")
+        {
+            let remedy = "it would download those for glibc. In each stage that installs or runs it, add \
+                RUN sed -i 's/^ID=.*/ID=alpine/' /etc/os-release";
+            self.leave(line.range.start, "Prisma's engines", remedy);
         }
     }
 

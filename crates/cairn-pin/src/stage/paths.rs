@@ -10,7 +10,7 @@ use cairn_core::failure::Result;
 use super::Stage;
 
 use crate::line::{Line, places, range};
-use crate::{Pinned, pallets, versions};
+use crate::{Pinned, is_in, pallets, versions};
 
 /// Directories that other distributions merge or prefer. A file of one may be in any other of its row.
 const ALIKE: [&[&str]; 4] = [
@@ -33,6 +33,16 @@ impl Stage<'_, '_> {
         };
         if let Some(base) = self.base() {
             self.follow_move(&own, base);
+        }
+        if let Kind::Run(run) = &line.kind {
+            for mount in &run.mounts {
+                let field = |keys| mount.fields.iter().find(|(key, _)| is_in(keys, key))?.1.as_ref();
+                if let Some(image) = field("from").and_then(|from| self.image(from))
+                    && let Some(source) = field("source src")
+                {
+                    self.follow_move(&range(source.span()), image);
+                }
+            }
         }
         // The file at the old path has no pool, and the one at the new path includes it.
         if line.is_start_command() && self.original().is_some_and(|original| original.software == "php") {
@@ -67,6 +77,10 @@ impl Stage<'_, '_> {
         match software {
             "python" => self.replace_python_version(part, &series),
             "php" => self.move_path(part, "/usr/local/etc/php-fpm.d/www.conf", "/etc/php-fpm.d/www.conf"),
+            "uv" => {
+                self.replace_path(part, "/uv", "/usr/bin/uv");
+                self.replace_path(part, "/uvx", "/usr/bin/uvx");
+            }
             "postgresql" => {
                 let Some(old) = original.version.as_ref().map(|old| versions::series(software, old)) else {
                     return;

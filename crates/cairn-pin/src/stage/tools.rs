@@ -1,19 +1,27 @@
 //! Programs that the old image came with are added where a line needs them.
 
 use cairn_core::containerfile::Kind;
-use cairn_core::reference::split_tag;
 use cairn_core::tree::Name;
 
 use super::Stage;
 use crate::compilers::{installs_node_packages, installs_python_packages, uses_compiler};
 use crate::line::{Line, range, words};
 use crate::original::{Family, Original};
+use crate::project::PYTHON_FILES;
 use crate::shell::Command;
 use crate::{is_in, versions};
 
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
 
 const COMPOSER: &str = "/usr/bin/composer";
+
+/// Dependencies that are compiled against a library of the full official images, and Debian's name for it.
+const HEADERS: [(&str, &str); 4] = [
+    ("mariadb mysql2 mysqlclient", "libmariadb-dev"),
+    ("pg psycopg-c psycopg2", "libpq-dev"),
+    ("gssapi kerberos krb5 pykerberos", "libkrb5-dev"),
+    ("pysqlite3", "libsqlite3-dev"),
+];
 
 /// Programs that images based on Debian may have, and their packages.
 const PROGRAMS: [(&str, &str); 11] = [
@@ -60,7 +68,7 @@ impl Stage<'_, '_> {
             // Maven's test runner needs an option that busybox's ps lacks.
             "maven" => self.require(offset, "user/maven user/procps"),
             "cc" => self.require(offset, "core/gcc-runtime"),
-            "uv" => self.setup.push(install_uv(&original.tag, &["uv", "uvx"], "/usr/local/bin/")),
+            "uv" if original.software == "python" => self.require(offset, "user/uv"),
             "nginx-unprivileged" => {
                 self.setup.push("RUN sed -i 's/80;/8080;/' /etc/nginx/conf.d/default.conf".to_owned());
             }
@@ -74,7 +82,6 @@ impl Stage<'_, '_> {
     }
 
     pub(super) fn add_tools_for(&mut self, line: &Line) {
-        self.replace_copy_of_uv(line);
         self.replace_copy_of_composer(line);
         let Some(original) = self.original() else { return };
         let code = self.project.script_lines(line);
@@ -127,11 +134,20 @@ impl Stage<'_, '_> {
                 self.require(offset, "core/python");
             }
         }
-        if original.has_build_tools()
-            && (installs_python_packages(line) || installs_node_packages(line))
-            && (line.text.contains("git+") || self.project.has_git_dependency())
-        {
+        let compiles_libraries = installs_python_packages(line) || line.runs("bundle gem", "install");
+        if !original.has_build_tools() || !compiles_libraries && !installs_node_packages(line) {
+            return;
+        }
+        if line.text.contains("git+") || self.project.has_git_dependency() {
             self.require(offset, "user/git");
+        }
+        let lists =
+            self.project.files(&format!("{PYTHON_FILES} pyproject.toml Pipfile Gemfile Gemfile.lock"));
+        let dependencies = || lists.values().chain([&line.text]).flat_map(|text| text.split(is_not_in_name));
+        for (names, library) in HEADERS.into_iter().filter(|_| compiles_libraries) {
+            if dependencies().any(|name| is_in(names, name)) {
+                self.replace_package(line, offset, library);
+            }
         }
     }
 
@@ -144,22 +160,6 @@ impl Stage<'_, '_> {
             None => {
                 self.leave(offset, "this line", &format!("it needs {packages}; ask the publisher for that"))
             }
-        }
-    }
-
-    /// Replaces `COPY --from=…/uv /uv DIRECTORY`. A copy that has a digest works as it is, because uv is static.
-    fn replace_copy_of_uv(&mut self, line: &Line) {
-        let Kind::Copy(copy) = &line.kind else { return };
-        let Some((image, tag)) = copy.from.as_ref().map(|word| split_tag(&word.text)) else { return };
-        let programs: Vec<_> =
-            copy.transfer.sources.iter().map(|path| path.text.trim_start_matches('/')).collect();
-        let is_uv = image.ends_with("astral-sh/uv") && programs.iter().all(|name| is_in("uv uvx", name));
-        if is_uv && !line.text.contains(['@', '$']) && self.has("core/python") {
-            self.insert_before(
-                line,
-                &[install_uv(tag.unwrap_or_default(), &programs, &copy.transfer.dest.text)],
-            );
-            self.outcome.edits.remove_lines(&line.range);
         }
     }
 
@@ -179,11 +179,18 @@ impl Stage<'_, '_> {
         let Some(mut lines) = self.copy_lines(line.range.start, vec![package]) else { return };
         let destination = copy.transfer.dest.text.as_str();
         if !matches!(destination, COMPOSER | "/usr/bin" | "/usr/bin/") {
-            lines.push(format!("RUN {}", install_programs(&[COMPOSER.to_owned()], destination)));
+            lines.push(match destination.ends_with('/') {
+                true => format!("RUN install -Dt {destination} {COMPOSER}"),
+                false => format!("RUN install -D {COMPOSER} {destination}"),
+            });
         }
         self.insert_before(line, &lines);
         self.outcome.edits.remove_lines(&line.range);
     }
+}
+
+fn is_not_in_name(c: char) -> bool {
+    !c.is_alphanumeric() && !"-_./".contains(c)
 }
 
 fn uses_option(line: &Line, script: &[String], programs: &str, options: &str) -> bool {
@@ -191,24 +198,4 @@ fn uses_option(line: &Line, script: &[String], programs: &str, options: &str) ->
     let pieces = script.iter().flat_map(|text| text.split(['|', '&', ';']));
     let scripted = pieces.flat_map(|piece| words(piece).skip_while(|word| !is_in(programs, word)));
     commands.flat_map(Command::arguments).flat_map(words).chain(scripted).any(|word| is_in(options, word))
-}
-
-/// The line that takes uv's programs from its Python package, in the version of the image with this tag.
-fn install_uv(tag: &str, programs: &[&str], destination: &str) -> String {
-    let requirement = match versions::leading(tag) {
-        Some(version) if versions::numbers(version).len() < 3 => format!("'uv=={version}.*'"),
-        Some(version) => format!("uv=={version}"),
-        None => "uv".to_owned(),
-    };
-    let files: Vec<_> = programs.iter().map(|name| format!("/tmp/uv/bin/{name}")).collect();
-    let install = install_programs(&files, destination);
-    format!("RUN pip install --no-cache-dir --target /tmp/uv {requirement} && {install} && rm -r /tmp/uv")
-}
-
-/// The command that puts these programs where COPY would.
-fn install_programs(files: &[String], destination: &str) -> String {
-    match files {
-        [file] if !destination.ends_with('/') => format!("install -D {file} {destination}"),
-        _ => format!("install -Dt {destination} {}", files.join(" ")),
-    }
 }

@@ -66,6 +66,9 @@ pub struct Pin {
     /// Also pin images that lack signatures
     #[arg(long)]
     pub unvouched: bool,
+    /// Leave NAME as it is, because the build will be given this option too. Can be repeated
+    #[arg(long, value_name = "NAME=OTHER")]
+    pub build_context: Vec<String>,
     #[command(flatten)]
     pub consent: Consent,
 }

@@ -162,6 +162,9 @@ pub struct Reproduce {
     pub packages: Names,
     #[command(flatten)]
     pub engine_args: EngineArgs,
+    /// For an application, as in `cairn build`
+    #[arg(long, value_name = "NAME=OTHER")]
+    pub build_context: Vec<String>,
     /// Rebuild all dependencies too, from the seed, even if they were reproduced before
     #[arg(long)]
     pub all: bool,

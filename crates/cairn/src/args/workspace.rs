@@ -35,7 +35,10 @@ impl Command {
             Command::Build(args) => {
                 Operands { contexts: args.build_context.clone(), ..args.dockerfile.with(&args.names) }
             }
-            Command::Reproduce(args) => args.dockerfile.with(&args.packages.names),
+            Command::Reproduce(args) => Operands {
+                contexts: args.build_context.clone(),
+                ..args.dockerfile.with(&args.packages.names)
+            },
             Command::Fetch(args) if args.all.is_none() && args.set_mirror.is_none() => {
                 args.dockerfile.with(&args.packages.names)
             }

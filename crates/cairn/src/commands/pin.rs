@@ -25,8 +25,14 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     let from = workspace.publishers(&site, Download::Required)?;
     let catalogues =
         catalogue::search(workspace, &from, &site, &settings, &|address| document.mentions(address))?;
-    let pinner =
-        Pinner { from: &from, catalogues: &catalogues, unvouched: args.unvouched, check: args.check };
+    let contexts: Vec<_> = args.build_context.iter().filter_map(|given| given.split('=').next()).collect();
+    let pinner = Pinner {
+        from: &from,
+        catalogues: &catalogues,
+        contexts: &contexts,
+        unvouched: args.unvouched,
+        check: args.check,
+    };
     let outcome = pinner.plan(&document, &settings);
     let remarks = outcome.remarks();
     if !args.check {

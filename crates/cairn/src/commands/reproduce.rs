@@ -30,6 +30,10 @@ const SHOWN: usize = 5;
 
 /// Builds again and compares, image by image.
 pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()> {
+    if !args.build_context.is_empty() && workspace.application().is_none() {
+        return Err(Failure::usage("reproduce takes --build-context only for an application")
+            .suggest("build --build-context NAME=OTHER PACKAGE"));
+    }
     let mut engine = workspace.engine(&args.engine_args.options())?;
     let mut targets = workspace.lookup()?.targets(&args.packages.names)?;
     let root = workspace.root()?;
