@@ -118,7 +118,8 @@ impl Settings {
 
     fn parse(path: PathBuf, text: String) -> Result<Settings> {
         let mut settings = Settings { path, text, ..Settings::default() };
-        let table = settings.text.parse::<DocumentMut>().map_err(|error| error.to_string());
+        let table = settings.text.parse::<DocumentMut>();
+        let table = table.map_err(|error| text::complaint(&settings.text, error.span(), error.message()));
         let read = table.and_then(|table| {
             table
                 .iter()

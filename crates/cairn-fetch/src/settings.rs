@@ -8,7 +8,7 @@
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
-use cairn_core::text::without_mark;
+use cairn_core::text;
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
 use std::os::unix::fs::DirBuilderExt;
@@ -56,12 +56,12 @@ fn file() -> Option<PathBuf> {
 }
 
 fn read(file: &Path) -> Result<Settings> {
-    let text = match fs::read_to_string(file) {
+    let text = match text::read(file) {
         // Service accounts often cannot enter their $HOME.
         Err(error) if error.kind() == ErrorKind::NotFound || !file.exists() => String::new(),
         result => result.map_err(doing(format!("read {}", file.display())))?,
     };
-    let lines = without_mark(&text).lines().map(str::trim).zip(1..);
+    let lines = text.lines().map(str::trim).zip(1..);
     let mut settings = Settings::new();
     for (line, number) in lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')) {
         let invalid = || Failure::failed(format!("{}:{number}: expected NAME_MIRROR=URL", file.display()));

@@ -4,46 +4,62 @@
 //! use cairn_format::text;
 //! assert_eq!(text::visible("a\nb\x1b[2J\u{202e}c"), "a\nb\\u{1b}[2J\\u{202e}c");
 //! assert_eq!(text::visible_line(b"x\ntrusted\xff"), "x\\ntrusted\\xff");
-//! assert_eq!(text::decode(b"\xef\xbb\xbfa"), Ok("a"));
+//! assert_eq!(text::decode(b"\xef\xbb\xbfa"), Ok("a".into()));
 //! ```
 
+use std::borrow::Cow;
 use std::io::{self, Read, Write};
+use std::ops::Range;
+use std::path::Path;
 
 use crate::digest::Digest;
 
 /// Why bytes are not text. Worded to follow the name of the file.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum NotText {
-    /// Two bytes a character.
-    #[error("UTF-16 text, as PowerShell writes it; save the file as UTF-8")]
-    Utf16,
-    /// Some other encoding, or no text at all.
-    #[error("line {line} is not UTF-8, perhaps Windows-1252 or Latin-1; save the file as UTF-8")]
-    NotUtf8 {
-        /// The first such line, counted from 1.
-        line: usize,
-    },
+    #[error("line {0} is not UTF-8; if the file is in UTF-16 or Latin-1, save it as UTF-8")]
+    NotUtf8(usize),
+    /// Other programs see one line there, so an ignore file or a table would silently lose entries.
+    #[error("line {0} has a carriage return without a line feed; save the file with LF or CRLF line ends")]
+    LoneReturn(usize),
 }
 
-/// The text in `bytes`, without the byte order mark that some editors put before it.
-pub fn decode(bytes: &[u8]) -> Result<&str, NotText> {
-    utf8(bytes).map(without_mark)
-}
-
-/// The text in `bytes` as it stands.
-pub fn utf8(bytes: &[u8]) -> Result<&str, NotText> {
-    if matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [_, 0, _, 0, ..] | [0, _, 0, _, ..]) {
-        return Err(NotText::Utf16);
+/// The text in `bytes`: UTF-8, or what a byte order mark says. The mark is removed.
+pub fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, NotText> {
+    let (text, _, is_damaged) = encoding_rs::UTF_8.decode(bytes);
+    let line = |offset| line_at(text.as_bytes(), offset);
+    if let Some(offset) = text.find(|c| c == '\0' || is_damaged && c == char::REPLACEMENT_CHARACTER) {
+        return Err(NotText::NotUtf8(line(offset)));
     }
-    std::str::from_utf8(bytes).map_err(|error| {
-        let before = &bytes[..error.valid_up_to()];
-        NotText::NotUtf8 { line: before.iter().filter(|byte| **byte == b'\n').count() + 1 }
-    })
+    // Ignore files name macOS's file `Icon\r` as `Icon\r\r` or `Icon[\r]`.
+    let is_lone = |offset: &usize| text[offset + 1..].starts_with(|next| !"\r\n]".contains(next));
+    match text.match_indices('\r').map(|(offset, _)| offset).find(is_lone) {
+        Some(offset) => Err(NotText::LoneReturn(line(offset))),
+        None => Ok(text),
+    }
 }
 
-/// `text` behind its byte order mark, if it has one.
-pub fn without_mark(text: &str) -> &str {
-    text.strip_prefix('\u{feff}').unwrap_or(text)
+/// The text of a file that a person has saved, by [`decode`].
+pub fn read(path: impl AsRef<Path>) -> io::Result<String> {
+    Ok(decode(&std::fs::read(path)?).map_err(io::Error::other)?.into_owned())
+}
+
+/// The text in `bytes` as it stands, for files whose bytes are hashed, or read by other programs too.
+pub fn utf8(bytes: &[u8]) -> Result<&str, NotText> {
+    let not_text = |offset| NotText::NotUtf8(line_at(bytes, offset));
+    let text = str::from_utf8(bytes).map_err(|error| not_text(error.valid_up_to()))?;
+    text.find('\0').map_or(Ok(text), |offset| Err(not_text(offset)))
+}
+
+/// The number of the line at an offset, counted from 1.
+fn line_at(text: &[u8], offset: usize) -> usize {
+    text.iter().take(offset).filter(|byte| **byte == b'\n').count() + 1
+}
+
+/// A parser's complaint about a part of `text`. Parsers quote their input, however long it is, so this cuts it short.
+pub fn complaint(text: &str, part: Option<Range<usize>>, message: &str) -> String {
+    let place = part.map(|part| format!("line {}: ", line_at(text.as_bytes(), part.start)));
+    format!("{}{:.300}", place.unwrap_or_default(), message.trim_end())
 }
 
 /// Reads a SHA-256 as other tools write it: in capitals or not, behind `sha256:` or not.
@@ -253,13 +269,16 @@ mod tests {
     }
 
     #[test]
-    fn a_file_in_another_encoding_is_named_as_such() {
-        let utf16 = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
-        assert_eq!(decode(&utf16("\u{feff}FROM")), Err(NotText::Utf16));
-        assert_eq!(decode(&utf16("FROM")), Err(NotText::Utf16));
-        assert_eq!(decode(b"a\nb\nM\xfcller\n"), Err(NotText::NotUtf8 { line: 3 }));
-        assert_eq!(decode("\u{feff}Müller".as_bytes()), Ok("Müller"));
-        assert_eq!(decode(b""), Ok(""));
+    fn a_file_gives_its_text_or_the_line_that_is_wrong() {
+        let little = |text: &str| text.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
+        let big = |text: &str| text.encode_utf16().flat_map(u16::to_be_bytes).collect::<Vec<u8>>();
+        let marked = "\u{feff}Müller\r\nIcon[\r]";
+        for bytes in [little(marked), big(marked), marked.into(), marked[3..].into()] {
+            assert_eq!(decode(&bytes).as_deref(), Ok(&marked[3..]));
+        }
+        assert_eq!(decode(&little(".env")), Err(NotText::NotUtf8(1)));
+        assert_eq!(decode(b"a\nb\nM\xfcller\n"), Err(NotText::NotUtf8(3)));
+        assert_eq!(decode(b"a\r\n# b\r.env\r"), Err(NotText::LoneReturn(2)));
     }
 
     #[test]

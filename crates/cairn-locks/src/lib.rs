@@ -18,6 +18,7 @@ mod node;
 mod npm;
 mod pnpm;
 mod python;
+mod yaml;
 mod yarn;
 mod zip;
 

@@ -18,7 +18,7 @@ pub mod python;
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use cairn_build::steps::Key;
 use cairn_core::digest::{self, Digest};
-use cairn_core::text::without_mark;
+use cairn_core::text::complaint;
 use sha1::Sha1;
 use sha2::{Sha224, Sha512};
 use std::collections::BTreeSet;
@@ -170,7 +170,7 @@ pub fn conversion(name: &str) -> Option<String> {
 
 /// Reads a lock file of any known kind.
 pub fn read(text: &str, options: Options<'_>) -> Result<Lock, Error> {
-    let mut lock = if without_mark(text).trim_start().starts_with('{') {
+    let mut lock = if text.trim_start().starts_with('{') {
         npm::NpmLock::parse(text)?.sources(options)?
     } else if is_python(&parse_toml(text)?)? {
         python::PythonLock::parse(text)?.sources(options)?
@@ -188,7 +188,7 @@ pub fn read(text: &str, options: Options<'_>) -> Result<Lock, Error> {
 }
 
 fn parse_toml<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, Error> {
-    toml::from_str(without_mark(text)).map_err(|error| Error::Syntax(error.to_string()))
+    toml::from_str(text).map_err(|error| Error::Syntax(complaint(text, error.span(), error.message())))
 }
 
 /// Cargo and Python's tools all write a list of packages in TOML. Only the keys tell them apart.

@@ -1,7 +1,7 @@
 //! What npm, pnpm and Yarn have in common: their archives and registries.
 
 use std::collections::BTreeMap;
-use std::{env, fs};
+use std::env;
 
 use crate::lock::Hash;
 use crate::lock::npm::archive_path;
@@ -74,7 +74,7 @@ impl<'a> Registries<'a> {
         downloader.logins = logins;
         let mut project = Npmrc::parse(&lock.settings(".npmrc"));
         if lock.format == Format::Yarn {
-            let text = env::home_dir().and_then(|home| fs::read_to_string(home.join(".yarnrc.yml")).ok());
+            let text = env::home_dir().and_then(|home| cairn_core::text::read(home.join(".yarnrc.yml")).ok());
             let user = Yarnrc::translate(&text.unwrap_or_default(), true);
             user.trust(&mut downloader.logins);
             settings.0.extend(user.0);
@@ -141,7 +141,7 @@ struct Yarnrc {
 impl Yarnrc {
     /// The same settings with npm's keys. The user's own include Yarn's environment variables.
     fn translate(text: &str, is_users: bool) -> Npmrc {
-        let mut top: Yarnrc = yaml_serde::from_str(text).unwrap_or_default();
+        let mut top: Yarnrc = crate::yaml::documents(text).unwrap_or_default().pop().unwrap_or_default();
         if is_users {
             top.npm_registry_server = env::var("YARN_NPM_REGISTRY_SERVER").ok().or(top.npm_registry_server);
             top.npm_auth_token = env::var("YARN_NPM_AUTH_TOKEN").ok().or(top.npm_auth_token);

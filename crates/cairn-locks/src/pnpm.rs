@@ -55,8 +55,7 @@ struct Resolution {
 }
 
 pub(super) fn add(lock: &LockFile<'_>, downloader: Downloader<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
-    let documents = yaml_serde::Deserializer::from_str(&lock.text).map(Document::deserialize);
-    let mut documents = documents.collect::<Result<Vec<_>, _>>()?;
+    let mut documents = crate::yaml::documents::<Document>(&lock.text)?;
     // Since pnpm 11, a first document can lock pnpm itself.
     let (project, tools) = (documents.pop().unwrap_or_default(), documents.pop().unwrap_or_default());
     let version = &project.lockfile_version;

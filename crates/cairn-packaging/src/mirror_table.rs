@@ -26,11 +26,7 @@ impl Table {
     pub fn read(root: &Path) -> Result<Table> {
         let text = read_text(root, FILE).map_err(doing(format!("read {FILE}")))?.unwrap_or_default();
         let line_end = if text.contains("\r\n") { "\r\n" } else { "\n" };
-        Ok(Table {
-            lines: text::without_mark(&text).lines().map(str::to_owned).collect(),
-            line_end,
-            changed: false,
-        })
+        Ok(Table { lines: text.lines().map(str::to_owned).collect(), line_end, changed: false })
     }
 
     pub fn add(&mut self, checksum: &Digest, places: &[String]) {

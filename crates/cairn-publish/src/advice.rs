@@ -6,7 +6,7 @@ use cairn_core::atomic::write_whole;
 use cairn_core::branches;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
-use cairn_core::text::{redact, visible_line, without_mark};
+use cairn_core::text::{self, redact, visible_line};
 use cairn_core::tree::PACKAGE_NAMES;
 use cairn_trust::policy::settings;
 use std::collections::BTreeSet;
@@ -26,14 +26,13 @@ impl Advice {
     pub fn read(store: &Store, root: &Path) -> Result<Advice> {
         let mut lines = Vec::new();
         for file in [CATALOGUE, branches::FILE, PACKAGE_NAMES] {
-            let bytes = match fs::read(root.join(file)) {
+            let text = match text::read(root.join(file)) {
                 Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
-                bytes => bytes.map_err(doing(format!("read {file}")))?,
+                text => text.map_err(doing(format!("read {file}")))?,
             };
-            let text = String::from_utf8_lossy(&bytes);
             let entries: Vec<String> = match file {
                 // Parsed, so that a line cannot change its meaning by moving to another table.
-                CATALOGUE => settings(without_mark(&text)).into_iter().map(as_published).collect(),
+                CATALOGUE => settings(&text).into_iter().map(as_published).collect(),
                 _ => text.lines().map(|line| line.replace('\t', "  ")).collect(),
             };
             let is_entry = |line: &&String| file == CATALOGUE || !(line.is_empty() || line.starts_with('#'));

@@ -33,7 +33,7 @@ pub fn containerfile(bytes: &[u8]) {
 /// What fits a directory fits all in it, and a pattern alone decides as it does behind others.
 pub fn ignore(bytes: &[u8]) {
     let Ok(text) = text::decode(bytes) else { return };
-    let Ok(patterns) = Patterns::ignore_file(text) else { return };
+    let Ok(patterns) = Patterns::ignore_file(&text) else { return };
     let names = text.split(['\n', '/', '*', '!']).map(str::trim).filter(|name| !name.is_empty()).take(20);
     for name in names.chain(["a", "docs", "x.o"]) {
         let inside = format!("{name}/inside");

@@ -96,3 +96,19 @@ class Context(ApplicationTest):
         self.cairn("build", "-t", "localhost/shop:test", "-o", "image.tar", ".")
         manifest = json.loads(self.call("tar", "xOf", "image.tar", "manifest.json"))
         self.assertEqual(manifest[0]["RepoTags"], ["localhost/shop:test"])
+
+    def test_an_ignore_file_is_read_as_people_save_it_or_refused_with_the_cause(self) -> None:
+        self.write("notes", "To do")
+        for encoding in "utf-8-sig", "utf-16":
+            (self.dir / ".dockerignore").write_bytes("notes\r\n.dockerignore\r\n".encode(encoding))
+            self.assertEqual(os.listdir(self.files() / "app"), ["Dockerfile"], encoding)
+        self.write(".dockerignore", "# Ours.\rnotes\r")
+        self.assertIn("line 1 has a carriage return", self.cairn("build", ".", status=1))
+
+    def test_a_deeply_nested_file_gets_a_short_refusal(self) -> None:
+        for mount, name in ("pnpm-lock", "pnpm-lock.yaml"), ("python-lock", "uv.lock"), ("python-lock", "cairn.toml"):
+            self.write("Dockerfile", f"FROM scratch\nCOPY --from={mount} / /\n")
+            self.write(name, ("a: " if mount == "pnpm-lock" else "a = ") + "[" * 200_000)
+            said = self.cairn("build", ".", status=1)
+            self.assertRegex(said, f"(?s){name}.*line 1: ")
+            self.assertLess(len(said), 1000)

@@ -18,7 +18,7 @@ use super::list::{self, Use};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
-use cairn_core::text::{count, without_mark};
+use cairn_core::text::count;
 use cairn_core::tree::{Name, Package, read_text};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -54,7 +54,7 @@ pub fn rows<'a, T>(
     text: &'a str,
     mut row: impl FnMut(&[&'a str]) -> Option<T>,
 ) -> Result<Vec<T>> {
-    let lines = without_mark(text).lines().zip(1..);
+    let lines = text.lines().zip(1..);
     let parse = |(line, number): (&'a str, u32)| {
         row(&Vec::from_iter(line.split('\t'))).ok_or_else(|| {
             Failure::failed(format!("{file}:{number}: this line is malformed")).hint(

@@ -16,7 +16,6 @@
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 use cairn_core::failure::{Failure, doing};
-use cairn_core::text::without_mark;
 use cairn_core::tree::{OPAQUE, Package};
 
 /// What becomes of a file. `cairn seeds` prints them in this order.
@@ -100,7 +99,7 @@ pub enum Error {
 pub fn of(package: &Package) -> Result<Vec<Line>, Failure> {
     let place = package.path_of(OPAQUE);
     let text = package.opaque_list().map_err(doing(format!("read {place}")))?;
-    parse(without_mark(&text)).map_err(|error| Failure::failed(format!("{place}: {error}")))
+    parse(&text).map_err(|error| Failure::failed(format!("{place}: {error}")))
 }
 
 /// Reads the file's text.

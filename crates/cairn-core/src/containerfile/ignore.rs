@@ -18,7 +18,6 @@ use std::collections::HashMap;
 
 use super::wildcard::{CARET, Refused, Token, fits};
 use crate::path::clean;
-use crate::text;
 
 /// The names of an ignore file; the first that exists counts.
 pub const IGNORE_FILES: [&str; 2] = [".containerignore", ".dockerignore"];
@@ -88,7 +87,7 @@ impl Patterns {
 
     /// An ignore file: `#` begins a comment line, a leading `/` means nothing.
     pub fn ignore_file(text: &str) -> Result<Self, BadPattern> {
-        Self::new(text::without_mark(text).lines().map(|line| match line.starts_with('#') {
+        Self::new(text.lines().map(|line| match line.starts_with('#') {
             true => String::new(),
             false => without_root(line.trim()),
         }))
@@ -252,7 +251,7 @@ mod tests {
             ("./a/../b", &["b"], &["a"]),
             ("../a", &[], &["a"]),
             (".", &[], &["a"]),
-            ("\u{feff}a\r\nb\r\n", &["a", "b"], &["c"]),
+            ("a\r\nb\r\n", &["a", "b"], &["c"]),
             ("", &[], &["a"]),
         ];
         for (file, ignored, kept) in table {

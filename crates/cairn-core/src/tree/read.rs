@@ -19,7 +19,7 @@ pub const MAX_TEXT: u64 = 16 << 20;
 /// The text file at `name` below `directory`, without a byte order mark; `None` if there is none.
 ///
 /// A link counts if it stays below `directory`. Anything else but a file is an error, as is text
-/// that is not UTF-8 or larger than [`MAX_TEXT`].
+/// that [`text::decode`] refuses or that is larger than [`MAX_TEXT`].
 pub fn read_text(directory: &Path, name: &str) -> Result<Option<String>, Error> {
     let path = directory.join(name);
     let Some((file, meta)) = open(directory, name)? else { return Ok(None) };
@@ -29,7 +29,7 @@ pub fn read_text(directory: &Path, name: &str) -> Result<Option<String>, Error> 
     let mut bytes = Vec::with_capacity(meta.len() as usize);
     file.take(MAX_TEXT).read_to_end(&mut bytes).map_err(at(&path))?;
     match text::decode(&bytes) {
-        Ok(text) => Ok(Some(text.to_owned())),
+        Ok(text) => Ok(Some(text.into_owned())),
         Err(why) => Err(Error::Text { path, why }),
     }
 }

@@ -6,8 +6,8 @@ use base64::prelude::{BASE64_STANDARD, Engine as _};
 use cairn_core::url::{Address, is_http};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeSet;
+use std::env;
 use std::path::PathBuf;
-use std::{env, fs};
 
 /// The variable in which the user lists the indexes that only a project names.
 pub const INDEXES: &str = "CAIRN_INDEXES";
@@ -35,7 +35,7 @@ impl Logins {
     pub fn of_user() -> Logins {
         let mut logins = Logins::default();
         let netrc = env::var_os("NETRC").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".netrc")));
-        logins.read_netrc(&netrc.and_then(|file| fs::read_to_string(file).ok()).unwrap_or_default());
+        logins.read_netrc(&netrc.and_then(|file| cairn_core::text::read(file).ok()).unwrap_or_default());
         let indexes = env::var(INDEXES).unwrap_or_default();
         indexes.split([' ', '\n', ',']).filter(|url| !url.is_empty()).for_each(|url| logins.trust(url));
         logins

@@ -47,7 +47,7 @@ impl Mirrors {
     /// Reads the table's text, as editors and spreadsheets save it.
     pub fn parse(text: &str) -> Result<Mirrors, MirrorsError> {
         let mut mirrors = Mirrors::default();
-        for (index, line) in text::without_mark(text).lines().enumerate() {
+        for (index, line) in text.lines().enumerate() {
             if line.trim().is_empty() || line.starts_with('#') {
                 continue;
             }
@@ -103,7 +103,7 @@ mod tests {
     fn a_table_is_read_as_editors_and_spreadsheets_save_it() {
         let hex = Digest::of(b"x").hex();
         let text = format!(
-            "\u{feff}# places\r\n{}  https://a.example/x \r\n \r\n*\thttps://b.example\r\n",
+            "# places\r\n{}  https://a.example/x \r\n \r\n*\thttps://b.example\r\n",
             hex.to_uppercase()
         );
         let mirrors = Mirrors::parse(&text).expect("a good table");

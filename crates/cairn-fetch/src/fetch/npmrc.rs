@@ -4,10 +4,10 @@ use super::clients;
 use super::logins::{Logins, basic};
 use base64::prelude::{BASE64_STANDARD, Engine as _};
 use cairn_core::plan::Registry;
-use cairn_core::text::without_mark;
+use cairn_core::text;
 use std::collections::BTreeMap;
+use std::env;
 use std::path::PathBuf;
-use std::{env, fs};
 
 /// Settings by key. Variables in their values are not expanded yet.
 #[derive(Clone, Default)]
@@ -15,7 +15,7 @@ pub struct Npmrc(pub BTreeMap<String, String>);
 
 impl Npmrc {
     pub fn parse(text: &str) -> Npmrc {
-        let lines = without_mark(text).split(['\r', '\n']).map(str::trim);
+        let lines = text.lines().map(str::trim);
         let pairs =
             lines.filter(|line| !line.starts_with(['#', ';'])).filter_map(|line| line.split_once('='));
         let plain = |text: &str| match text.trim().strip_prefix(['"', '\'']) {
@@ -45,7 +45,7 @@ impl Npmrc {
         });
         let user =
             variables.get("userconfig").map(PathBuf::from).or_else(|| Some(env::home_dir()?.join(".npmrc")));
-        let texts = global.into_iter().chain(user).filter_map(|file| fs::read_to_string(file).ok());
+        let texts = global.into_iter().chain(user).filter_map(|file| text::read(file).ok());
         let settings = texts.flat_map(|text| Npmrc::parse(&text).0).chain(variables);
         Npmrc(settings.map(|(key, value)| (expand(&key), value)).collect())
     }

@@ -3,7 +3,6 @@
 use super::{Error, Hash, Lock, Locked, Options};
 use cairn_core::json::Value;
 use cairn_core::plan::Registry;
-use cairn_core::text::without_mark;
 use serde::Deserialize;
 
 pub struct NpmLock {
@@ -57,8 +56,7 @@ fn or_default<'de, D: serde::Deserializer<'de>, T: Deserialize<'de> + Default>(
 
 impl NpmLock {
     pub fn parse(text: &str) -> Result<NpmLock, Error> {
-        let document =
-            Value::parse(without_mark(text).as_bytes()).map_err(|error| Error::Syntax(error.to_string()))?;
+        let document = Value::parse(text.as_bytes()).map_err(|error| Error::Syntax(error.to_string()))?;
         let mut modules = Vec::new();
         if let Some(packages) = document.get("packages").and_then(Value::as_object) {
             for (path, entry) in packages {

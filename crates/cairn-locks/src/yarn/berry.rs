@@ -35,7 +35,7 @@ struct Entry {
 }
 
 pub(super) fn add(text: &str, registries: &Registries<'_>, mount: &mut Mount<'_>) -> Attempt<()> {
-    let mut entries: BTreeMap<String, Entry> = yaml_serde::from_str(text)?;
+    let mut entries: BTreeMap<String, Entry> = crate::yaml::documents(text)?.pop().unwrap_or_default();
     let key = entries.remove("__metadata").and_then(|metadata| metadata.cache_key);
     if let Some(key) = key.filter(|key| key != CACHE_KEY) {
         let remedy = "with Yarn 4, run yarn config set compressionLevel 0 && yarn install";

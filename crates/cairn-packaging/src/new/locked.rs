@@ -23,7 +23,6 @@ use cairn_fetch::fetch::MAX_DOWNLOADS;
 use cairn_locks::lock::{self, Hash, Lock, Locked, Options};
 use std::collections::BTreeMap;
 use std::fmt::Write;
-use std::fs;
 use std::path::Path;
 
 /// A definition, and how many files it names.
@@ -55,7 +54,7 @@ pub fn list(packager: &Packager<'_>, name: &Name, file: &Path, omit_dev: bool) -
     if let Some(command) = lock::conversion(&kind) {
         return Err(Failure::usage(format!("{kind} is not a lock file that cairn reads")).hint(command));
     }
-    let text = fs::read_to_string(file).map_err(doing(format!("read {}", file.display())))?;
+    let text = cairn_core::text::read(file).map_err(doing(format!("read {}", file.display())))?;
     from_text(packager, name, &visible_line(&*kind), &text, omit_dev)
 }
 

@@ -78,7 +78,7 @@ pub fn team(root: &Path, gate: &Gate) -> Result<Team> {
         bytes => bytes.map_err(doing("read catalogue.toml"))?,
     };
     let text = decode(&bytes).map_err(doing("read catalogue.toml"))?;
-    let mut team: Team = cairn_trust::toml::read(text).map_err(|why| {
+    let mut team: Team = cairn_trust::toml::read(&text).map_err(|why| {
         Failure::failed("cannot read catalogue.toml")
             .cause(why)
             .hint("docs/guides/publishing.md, \"The catalogue\"")
