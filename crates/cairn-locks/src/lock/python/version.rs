@@ -1,6 +1,6 @@
 //! Ranges of versions, as markers and Poetry write them. Only the numbers count: `2.0rc1` is `2.0`.
 
-use std::cmp::Ordering;
+use pep440_rs::{Operator, Version, VersionPattern, VersionSpecifier};
 
 const OPERATORS: [char; 6] = ['<', '>', '=', '!', '~', '^'];
 
@@ -27,25 +27,28 @@ pub(super) fn satisfies(version: &[u64], range: &str) -> bool {
 
 fn holds(version: &[u64], operator: &str, written: &str) -> bool {
     let bound = numbers(written);
-    let compare = |length: usize| -> Ordering {
-        let at = |numbers: &[u64], position: usize| numbers.get(position).copied().unwrap_or_default();
-        (0..length)
-            .map(|position| at(version, position))
-            .cmp((0..length).map(|position| at(&bound, position)))
+    let release = |numbers: &[u64]| Version::new(if numbers.is_empty() { &[0] } else { numbers });
+    let is = |operator, pattern| {
+        VersionSpecifier::from_pattern(operator, pattern).is_ok_and(|one| one.contains(&release(version)))
     };
-    let order = compare(version.len().max(bound.len()));
-    let is_equal = if written.ends_with(['*', 'x']) { compare(bound.len()).is_eq() } else { order.is_eq() };
-    let is_compatible = |length: usize| order.is_ge() && compare(length).is_eq();
+    let begins_with = |length: usize| {
+        let start = &bound[..length.min(bound.len())];
+        start.is_empty() || is(Operator::Equal, VersionPattern::wildcard(release(start)))
+    };
+    let is_by = |operator| is(operator, VersionPattern::verbatim(release(&bound)));
+    // Poetry adds `~`, `^`, a bare version and `x` to the operators of PEP 440.
     match operator {
-        "<" => order.is_lt(),
-        "<=" => order.is_le(),
-        ">" => order.is_gt(),
-        ">=" => order.is_ge(),
-        "!=" => !is_equal,
-        "~=" => is_compatible(bound.len().saturating_sub(1)),
-        "~" => is_compatible(bound.len().min(2)),
-        "^" => is_compatible(bound.iter().position(|number| *number != 0).map_or(bound.len(), |at| at + 1)),
-        _ => is_equal,
+        "~" => is_by(Operator::GreaterThanEqual) && begins_with(2),
+        "^" => {
+            is_by(Operator::GreaterThanEqual)
+                && begins_with(1 + bound.iter().take_while(|n| **n == 0).count())
+        }
+        "" | "=" | "==" | "===" | "!=" => {
+            let is_equal =
+                if written.ends_with(['*', 'x']) { begins_with(bound.len()) } else { is_by(Operator::Equal) };
+            is_equal != (operator == "!=")
+        }
+        _ => operator.parse().is_ok_and(is_by),
     }
 }
 
