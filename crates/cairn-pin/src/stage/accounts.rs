@@ -286,7 +286,7 @@ impl Stage<'_, '_> {
             && named.contains(&"www-data")
             && self.state.done.insert("www-data")
         {
-            self.warn(
+            self.ask(
                 offset,
                 "www-data has the id 82, not 33: change the owner of existing volumes".to_owned(),
             );

@@ -143,14 +143,16 @@ impl Stage<'_, '_> {
             self.insert_before(line, &[adapter.to_owned()]);
         }
         let ours = found.packages.iter().map(|package| package.as_str()).collect::<Vec<_>>().join(", ");
-        let caveat = match found.quality {
-            Match::Equivalent => return true,
-            Match::Similar => {
-                lookup(&DIFFERENCES, name).unwrap_or("options, paths and versions may differ").to_owned()
-            }
-            Match::Unsigned => format!("check this, because the publisher's {PACKAGE_NAMES} is not signed"),
-        };
-        self.warn(offset, format!("{name} becomes {ours}: {caveat}"));
+        let remark = |caveat: &str| format!("{name} becomes {ours}: {caveat}");
+        match (found.quality, lookup(&DIFFERENCES, name)) {
+            (Match::Equivalent, _) => {}
+            (Match::Similar, Some(difference)) => self.ask(offset, remark(difference)),
+            (Match::Similar, None) => self.warn(offset, remark("options, paths and versions may differ")),
+            (Match::Unsigned, _) => self.ask(
+                offset,
+                remark(&format!("only the publisher's {PACKAGE_NAMES} says so, and it is not signed")),
+            ),
+        }
         true
     }
 
