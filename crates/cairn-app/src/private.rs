@@ -32,12 +32,14 @@ const SHORTEST_SOUGHT: usize = 8;
 /// How many files a message lists.
 const MAX_SHOWN: usize = 10;
 
-/// Fails if the image has something private. `directories` are the other contexts, from `--build-context`.
+/// Fails if the image has something private. `directories` are the other contexts, from `--build-context`, and
+/// `arguments` those of the command line.
 pub fn check(
     store: &Store,
     package: &Package,
     directories: &[&Path],
     secrets: &Secrets,
+    arguments: &[(String, String)],
     manifest: &Digest,
 ) -> Result<()> {
     let Some(application) = &package.application else { return Ok(()) };
@@ -50,7 +52,12 @@ pub fn check(
     let (named, suspects): (Vec<_>, Vec<_>) =
         suspects.into_iter().partition(|file| application.names(&file.path));
     let is_allowed = |value: &[u8]| named.iter().any(|file| file.digest == Digest::of(value));
-    let sought: Vec<_> = secrets.values().filter(|(_, value)| !is_allowed(value)).collect();
+    let mut sought: Vec<_> = secrets.values().filter(|(_, value)| !is_allowed(value)).collect();
+    // People pass tokens as build arguments, which the history records.
+    let tokens = arguments
+        .iter()
+        .filter(|(name, value)| suspects::is_secret_name(name) && value.len() >= SHORTEST_SOUGHT);
+    sought.extend(tokens.map(|(name, value)| (name.as_str(), value.as_bytes())));
 
     let mut findings = Findings::default();
     if !suspects.is_empty() || !sought.is_empty() {
@@ -142,9 +149,9 @@ impl<'a> Findings<'a> {
             failure = failure.hint(format!("if the image needs such a file, name it: {copy}"));
         }
         if !self.secrets.is_empty() {
-            failure = failure.hint(
-                "delete a secret in the RUN line that writes it. If the value is public, use --build-arg",
-            );
+            failure = failure
+                .hint("pass a secret with --secret, and let no RUN line leave it in a file")
+                .hint("if the value is public, put it under [args] in cairn.toml");
         }
         (!failure.causes.is_empty()).then_some(failure)
     }

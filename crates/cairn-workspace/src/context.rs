@@ -23,7 +23,8 @@ impl Workspace {
             application.contexts.iter().filter_map(|given| Some(Path::new(given.split_once('=')?.1)));
         let directories: Vec<&Path> = places.filter(|place| place.is_dir()).collect();
         let package = &self.tree()?.packages[&application.name];
-        private::check(self.store()?, package, &directories, self.secrets()?, image)
+        let arguments: Vec<_> = application.overrides.args().collect();
+        private::check(self.store()?, package, &directories, self.secrets()?, &arguments, image)
     }
 
     pub(crate) fn outputs(&self) -> Option<Outputs<'_>> {

@@ -92,3 +92,10 @@ class Private(ApplicationTest):
         self.write("Dockerfile", "FROM scratch\nCOPY . /app\n")
         self.write("value", TOKEN + "\n")
         self.assertIn("add the line value", self.refusal(secret))
+
+    def test_a_token_in_a_build_argument_may_serve_only_a_stage_that_is_not_shipped(self) -> None:
+        option = f"--build-arg=NPM_TOKEN={TOKEN}"
+        self.with_shell("ARG NPM_TOKEN\nRUN touch /done")
+        self.assertIn("history hold the secret NPM_TOKEN", self.refusal(option))
+        self.with_shell("ARG NPM_TOKEN\nRUN touch /done\nFROM scratch\nCOPY --from=shell /done /")
+        self.assertTrue((self.files(option) / "done").exists())

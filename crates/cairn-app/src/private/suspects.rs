@@ -170,10 +170,17 @@ fn is_credential(dir: &Path, path: &str) -> bool {
 
 /// Whether a text has a private key, or something like `DB_PASSWORD=…`.
 fn has_secret_setting(text: &str) -> bool {
-    let is_secret =
-        |before: &str| WORDS.iter().any(|word| before.trim_end_matches([' ', '"', '\'']).ends_with(word));
-    let text = text.to_lowercase();
-    text.contains("private key-----") || text.match_indices(['=', ':']).any(|(at, _)| is_secret(&text[..at]))
+    let mut before_values = text.split_inclusive(['=', ':']).filter_map(|part| part.strip_suffix(['=', ':']));
+    text.contains("PRIVATE KEY-----")
+        || before_values.any(|before| {
+            before.trim_end_matches([' ', '"', '\'']).lines().last().is_some_and(is_secret_name)
+        })
+}
+
+/// Web frameworks mark what belongs in the page, as in `NEXT_PUBLIC_MAP_TOKEN`.
+pub fn is_secret_name(name: &str) -> bool {
+    let name = name.to_lowercase();
+    WORDS.iter().any(|word| name.ends_with(word)) && !name.contains("public_")
 }
 
 /// CI systems put a token into a header or into the remote's URL. A short user name in a URL is no secret.
