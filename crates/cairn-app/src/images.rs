@@ -195,6 +195,8 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
     if diff_ids.len() != parts.layers.len() {
         return Err("its manifest and its config have different numbers of layers".into());
     }
+    // Another application's image has dates, and must be the same base whichever way it arrives.
+    let is_application = image::read(manifest, &document).is_ok() && has_date(manifest);
     let (mut builder, mut layers) = (Builder::new(store)?, Vec::new());
     for (part, diff_id) in parts.layers.iter().zip(diff_ids) {
         let mut file = open(part)?;
@@ -205,7 +207,7 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
             // The limit stops a small layer from unpacking into a full disk.
             file = checked_copy(store, packing.unpack(compressed), diff_id, Builder::MAX_BYTES)?;
         }
-        layers.push(canonical(from, &mut builder, file)?);
+        layers.push(if is_application { keep(store, file)? } else { canonical(from, &mut builder, file)? });
     }
     // An image that is canonical already keeps its digest. Any other is stored converted, and found by its pin.
     if layers == parts.layers && image::read(manifest, &document).is_ok() {
@@ -213,6 +215,21 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
         return Ok(pinned::record(store, &pin, from.platform, &store.put_blob(manifest)?)?);
     }
     Ok(pinned::save(store, &pin, from.platform, &config, &layers)?)
+}
+
+fn has_date(manifest: &[u8]) -> bool {
+    let date = |manifest: Value| {
+        let last = manifest.get("layers")?.as_array()?.last()?;
+        Some(last.get("annotations")?.get("buildkit/rewritten-timestamp")?.as_str()? != "0")
+    };
+    Value::parse(manifest).ok().and_then(date) == Some(true)
+}
+
+fn keep(store: &Store, mut tar: File) -> Attempt<Layer> {
+    let mut writer = store.blob_writer()?;
+    io::copy(&mut tar, &mut writer)?;
+    let (digest, size) = writer.commit(None)?;
+    Ok(Layer { digest, size })
 }
 
 /// A private copy, so that the bytes that were hashed are the bytes that are used.
@@ -234,10 +251,7 @@ fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) ->
     let is_canonical = entries.all(|(number, entry)| entry.is_ok() && number < Builder::MAX_FILES);
     tar.rewind()?;
     if is_canonical {
-        let mut writer = from.store.blob_writer()?;
-        io::copy(&mut tar, &mut writer)?;
-        let (digest, size) = writer.commit(None)?;
-        return Ok(Layer { digest, size });
+        return keep(from.store, tar);
     }
     let mut reader = Reader::foreign(BufReader::new(tar));
     while let Some(entry) = reader.next_entry()? {

@@ -9,6 +9,7 @@
 #![forbid(unsafe_code)]
 
 pub mod context;
+pub mod date;
 pub mod images;
 pub mod load;
 pub mod output;

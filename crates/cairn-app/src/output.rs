@@ -6,6 +6,7 @@ use std::io::{self, Write};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
+use std::time::{Duration, UNIX_EPOCH};
 
 use cairn_build::contents::Contents;
 use cairn_core::failure::{Failure, Result, doing};
@@ -89,8 +90,9 @@ pub fn new_paths(contents: &Contents<'_>, dir: &Path) -> Vec<PathBuf> {
     paths.filter(|path| path.symlink_metadata().is_err() && path.parent().is_some_and(Path::exists)).collect()
 }
 
-pub fn write_archive(contents: &Contents<'_>, out: &mut dyn Write) -> io::Result<()> {
+pub fn write_archive(contents: &Contents<'_>, date: u32, out: &mut dyn Write) -> io::Result<()> {
     let mut writer = Writer::new(out);
+    writer.time = date;
     for entry in contents.entries() {
         writer.append(entry, &mut contents.open(entry)?).map_err(io::Error::other)?;
     }
@@ -105,6 +107,15 @@ pub fn write_directory(contents: &Contents<'_>, dir: &Path) -> Result<()> {
         write_entry(contents, entry, &path).map_err(doing(format!("write {}", path.display())))?;
     }
     Ok(())
+}
+
+/// Gives the regular files that [`write_directory`] has written the image's date.
+pub fn date_directory(contents: &Contents<'_>, dir: &Path, date: u32) -> io::Result<()> {
+    let time = UNIX_EPOCH + Duration::from_secs(date.into());
+    // A file that its owner may not read cannot be opened for this.
+    let is_readable = |entry: &&Entry| matches!(entry.kind, Kind::File { .. }) && entry.mode & 0o400 != 0;
+    let mut files = contents.entries().into_iter().filter(is_readable);
+    files.try_for_each(|entry| File::open(dir.join(OsStr::from_bytes(&entry.path)))?.set_modified(time))
 }
 
 /// Its parent was written before, as a real directory.

@@ -216,13 +216,14 @@ impl Engine {
 
     /// An engine without sources, silent, that compares with nothing.
     pub fn new(store: Arc<Store>, tree: Arc<Tree>, options: Options) -> Self {
+        let date = tree.packages.values().map(|package| package.date()).max().unwrap_or(0);
         let (builder, mut speed) = (Builder::of(&store), crate::steps::Key::new("speed"));
         speed.bytes(builder.id.as_bytes()).platform(tree.platform);
         Self {
             costs: Arc::new(|_, names| vec![Cost::default(); names.len()]),
             speed: Arc::new(Speed::load(&store, speed.finish())),
             shares: Mutex::new(options.shares()),
-            trees: Trees::new(store.clone()),
+            trees: Trees::new(store.clone(), date),
             builder,
             store,
             tree,

@@ -21,6 +21,8 @@ pub struct Settings {
     pub name: Option<String>,
     pub file: Option<String>,
     pub target: Option<String>,
+    /// The date that `build --update` has recorded, in seconds since 1970.
+    pub date: Option<u32>,
     pub args: BTreeMap<String, String>,
     /// The lock file behind each name.
     pub locks: BTreeMap<String, String>,
@@ -106,6 +108,12 @@ impl Settings {
         if self.unvouched.contains(&image) { Ok(()) } else { self.set("unvouched", &image.to_string(), name) }
     }
 
+    pub fn record_date(&self, seconds: u32) -> Result<()> {
+        let mut document: DocumentMut = self.text.parse().map_err(doing(format!("edit {SETTINGS}")))?;
+        document["date"] = toml_edit::value(i64::from(seconds));
+        write_whole(&self.path, with_line_ends_of(&self.text, &document).as_bytes())
+    }
+
     /// Writes one entry, and leaves the other lines as they are.
     fn set(&mut self, table: &str, key: &str, value: &str) -> Result<()> {
         let edited = with_entry(&self.text, table, key, value);
@@ -140,6 +148,10 @@ impl Settings {
             "name" => self.name = Some(string(value)?),
             "file" => self.file = Some(string(value)?),
             "target" => self.target = Some(string(value)?),
+            "date" => {
+                let seconds = value.as_integer().and_then(|seconds| seconds.try_into().ok());
+                self.date = Some(seconds.ok_or("expected the seconds since 1970")?)
+            }
             "args" => self.args = table()?,
             "locks" => self.locks = table()?,
             "unvouched" => {
@@ -155,7 +167,7 @@ impl Settings {
                 }
             }
             // A misspelled [publishers] must not leave every pin unjudged.
-            _ => return Err("expected one of name, file, target, args, locks, publishers, unvouched"),
+            _ => return Err("expected one of name, file, target, date, args, locks, publishers, unvouched"),
         }
         Ok(())
     }
@@ -183,8 +195,12 @@ fn with_entry(text: &str, table: &str, key: &str, value: &str) -> Option<String>
     let comments = entry.as_value()?.decor().clone();
     *entry = toml_edit::value(value);
     *entry.as_value_mut()?.decor_mut() = comments;
+    Some(with_line_ends_of(text, &document))
+}
+
+fn with_line_ends_of(text: &str, document: &DocumentMut) -> String {
     let ending = if text.contains("\r\n") { "\r\n" } else { "\n" };
-    Some(document.to_string().lines().flat_map(|line| [line, ending]).collect())
+    document.to_string().lines().flat_map(|line| [line, ending]).collect()
 }
 
 #[cfg(test)]

@@ -28,10 +28,24 @@ pub use crate::index::MANIFEST_TYPE;
 pub const CONFIG_TYPE: &str = "application/vnd.oci.image.config.v1+json";
 /// Media type of the only kind of layer there is: an uncompressed tar.
 pub const LAYER_TYPE: &str = "application/vnd.oci.image.layer.v1.tar";
-/// The time of everything: `SOURCE_DATE_EPOCH=0`.
+/// The time of every package: `SOURCE_DATE_EPOCH=0`.
 pub const CREATED: &str = "1970-01-01T00:00:00Z";
 /// The `PATH` that BuildKit gives to every Linux stage whose base sets none.
 pub const DEFAULT_PATH: &str = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+/// An application's date: its `SOURCE_DATE_EPOCH`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Date {
+    pub seconds: u32,
+    /// The same in the form of [`CREATED`].
+    pub text: String,
+}
+
+impl Default for Date {
+    fn default() -> Date {
+        Date { seconds: 0, text: CREATED.to_owned() }
+    }
+}
 
 /// All that an image says besides its files. An empty text or `None` means unset.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]

@@ -9,7 +9,7 @@
 //! - **Order**: each directory is followed by its children, children sorted by bytes;
 //!   equivalently, paths are compared component by component. No entry for the root.
 //! - **Names**: relative, directories end in `/`, no `.`, `..` or empty components.
-//! - **Time, names of users**: always 0 and empty. **Mode**: the lower twelve bits.
+//! - **Time**: 0, except in an application's own layers. **Names of users**: empty. **Mode**: the lower twelve bits.
 //! - **Hard links**: the first path in order is the file, later ones point at it.
 //! - **Deletions** (in a layer above others): an empty file `.wh.NAME` of mode 0.
 //!
@@ -41,7 +41,7 @@ pub use extract::{ExtractError, extract};
 pub use reader::{ReadError, Reader, Strictness, is_header};
 pub use rules::Violation;
 pub(crate) use walk::write_any_tree;
-pub use walk::{OWNER_XATTR, Owners, WalkError, write_tree};
+pub use walk::{OWNER_XATTR, Owners, WalkError, write_dated_tree, write_tree};
 pub use writer::{WriteError, Writer};
 
 /// Tar's unit: headers are one block, data is padded to whole ones.

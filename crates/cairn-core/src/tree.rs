@@ -121,6 +121,11 @@ impl Package {
         Platform::of(&self.args)
     }
 
+    /// The time of its new files, in seconds since 1970.
+    pub fn date(&self) -> u32 {
+        self.application.as_ref().map_or(0, |application| application.date.seconds)
+    }
+
     /// The amd64 images of this tree that it uses on another platform.
     pub fn cross_inputs(&self) -> impl Iterator<Item = (Name, Digest)> {
         self.pins().filter_map(|(name, image)| Some((crate::platform::cross_package(name)?, image)))

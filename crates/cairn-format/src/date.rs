@@ -38,6 +38,12 @@ pub fn show(seconds: i64) -> String {
     }
 }
 
+/// A moment as an image's configuration has it, `2027-06-30T07:28:00Z`.
+pub fn show_moment(seconds: u32) -> String {
+    let time = DateTime::from_timestamp(seconds.into(), 0).unwrap_or_default();
+    time.to_rfc3339_opts(chrono::SecondsFormat::Secs, true)
+}
+
 /// The seconds since 1970 of `Wed, 21 Oct 2015 07:28:00 UTC`, a date in one of apt's Release files.
 pub fn parse_release(text: &str) -> Option<u64> {
     let (_weekday, rest) = text.split_once(',')?;

@@ -105,7 +105,7 @@ impl Workspace {
     }
 
     /// Whether results are compared with `digests/`, or recorded there.
-    fn uses_digests(&self, update: bool) -> Result<bool> {
+    pub(crate) fn uses_digests(&self, update: bool) -> Result<bool> {
         let Some(application) = self.application() else { return Ok(true) };
         match (application.is_variant(), update) {
             (true, true) => Err(Failure::usage(

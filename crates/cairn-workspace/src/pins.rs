@@ -5,7 +5,7 @@ mod own;
 use crate::trust::SiteOptions;
 use crate::{Application, Workspace, once};
 use cairn_app::output::write_directory;
-use cairn_app::{context, images, load};
+use cairn_app::{context, date, images, load};
 use cairn_build::contents::Contents;
 use cairn_build::pinned;
 use cairn_build::seeds::{self, Ancestry};
@@ -15,7 +15,8 @@ use cairn_client::verdicts;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::graph;
-use cairn_core::platform::cross_package;
+use cairn_core::platform::{Platform, cross_package};
+use cairn_core::tree::application::{DATE_ARGUMENT, SETTINGS};
 use cairn_core::tree::{Name, StatCache, Tree};
 use cairn_trust::pins;
 use std::collections::BTreeMap;
@@ -55,15 +56,45 @@ impl Workspace {
             let wrong = || Failure::usage(format!("--build-context {given}: expected {forms}"));
             Ok((name.to_owned(), self.context_image(image)?.ok_or_else(wrong)?))
         };
+        let args: BTreeMap<_, _> = application.overrides.args().collect();
         let options = load::Options {
             outputs: self.outputs().map(|outputs| outputs.hidden()).unwrap_or_default(),
             platform: self.platform(),
             file: application.overrides.file.clone(),
             target: application.overrides.target.clone(),
-            args: application.overrides.args().collect(),
+            date: args
+                .get(DATE_ARGUMENT)
+                .filter(|_| self.options.is_second_build)
+                .and_then(|text| text.parse().ok()),
+            args,
             contexts: application.contexts.iter().map(context).collect::<Result<_>>()?,
         };
         load::tree(&application.dir, application.name.clone(), self.settings()?, options, cache)
+    }
+
+    /// Records a new date in cairn.toml, and opens the application again, because that file is one of its inputs.
+    pub fn with_new_date(&self) -> Result<Workspace> {
+        self.uses_digests(true)?;
+        let settings = self.settings()?;
+        settings.record_date(date::after(settings.date))?;
+        self.ui.note(&format!("{SETTINGS} has a new date. Commit it, and record any other platform again"));
+        let mut again = self.on(self.platform());
+        again.parts.secrets = self.parts.secrets.clone();
+        Ok(again)
+    }
+
+    /// Whether recording `image` begins a new release, which needs a later date than the one in cairn.toml.
+    pub fn is_new_release(&self, name: &Name, image: Digest) -> Result<bool> {
+        if self.settings()?.date != Some(self.tree()?.packages[name].date()) {
+            return Ok(false);
+        }
+        // All platforms share the date. If each could move it, each would invalidate the other's digest.
+        for platform in Platform::ALL {
+            if let Some(recorded) = self.on(platform).digests()?.get(name) {
+                return Ok(platform == self.platform() && recorded.image != image);
+            }
+        }
+        Ok(false)
     }
 
     pub(crate) fn bind_publishers(&self, tree: &mut Tree) -> Result<()> {

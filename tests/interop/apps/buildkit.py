@@ -13,6 +13,7 @@ from world import CHECKOUT, WORK
 SCRIPT = CHECKOUT / "tools/golden/buildkit"
 HOME = Path(os.environ.get("BUILDKIT_DIR", WORK / "buildkit"))
 SHARED = HOME / "shared"
+DEFAULT_DATE = 315619200
 
 
 @functools.cache
@@ -23,18 +24,18 @@ def start() -> bool:
     return True
 
 
-def docker(*words: object) -> str:
-    command, variables = ([SCRIPT, "docker", HOME, *words], os.environ | {"SOURCE_DATE_EPOCH": "0"})
+def docker(*words: object, date: int = DEFAULT_DATE) -> str:
+    command, variables = ([SCRIPT, "docker", HOME, *words], os.environ | {"SOURCE_DATE_EPOCH": str(date)})
     ended = subprocess.run(command, env=variables, capture_output=True, text=True, check=False)
     assert ended.returncode == 0, ended.stderr
     return ended.stdout
 
 
-def digest(directory: Path, *options: str) -> str:
+def digest(directory: Path, *options: str, date: int = DEFAULT_DATE) -> str:
     context, image = SHARED / "context", SHARED / "image"
     for old in context, image:
         shutil.rmtree(old, ignore_errors=True)
     shutil.copytree(directory, context, symlinks=True)
     output = f"type=oci,dest={image},tar=false,rewrite-timestamp=true,compression=uncompressed,force-compression=true"
-    docker("buildx", "build", "--provenance=false", "--network=none", "--output", output, *options, context)
+    docker("buildx", "build", "--provenance=false", "--network=none", "--output", output, *options, context, date=date)
     return json.loads((image / "index.json").read_text())["manifests"][0]["digest"]

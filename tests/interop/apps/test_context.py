@@ -87,11 +87,6 @@ class Context(ApplicationTest):
         self.with_shell("RUN sleep 600 &")
         self.assertIn("left processes running", self.cairn("build", "."))
 
-    def test_each_source_date_epoch_reaches_the_command(self) -> None:
-        self.with_shell("ARG SOURCE_DATE_EPOCH\nRUN echo -n $SOURCE_DATE_EPOCH >/seen")
-        for epoch in "0", "1700000000":
-            self.assertEqual((self.files(f"--build-arg=SOURCE_DATE_EPOCH={epoch}") / "seen").read_text(), epoch)
-
     def test_a_test_build_does_not_take_the_tag_latest(self) -> None:
         self.cairn("build", "-t", "localhost/shop:test", "-o", "image.tar", ".")
         manifest = json.loads(self.call("tar", "xOf", "image.tar", "manifest.json"))

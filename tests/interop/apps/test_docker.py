@@ -43,6 +43,21 @@ class Docker(ApplicationTest):
         option = f"--secret=id=a,src={file}"
         self.assertEqual(self.digest(option), buildkit.digest(self.dir, option))
 
+    def test_files_and_directories_have_dockers_times(self) -> None:
+        for name in "a", "d/c":
+            self.write(name, name)
+        self.with_shell(
+            "RUN mkdir -p /old/a/b /old/c/d && touch /old/a/b/f /old/gone && find /old | xargs touch -d @1000000000\n"
+            "RUN cp -a /old /kept && tar cf /old.tar -C /old a && touch /old/a/b/new && rm /old/gone\n"
+            "FROM shell\nCOPY --from=shell /old /copy\nCOPY --from=shell /kept/a /bin\nCOPY a /kept/a/b/\n"
+            "COPY d /kept/c\nWORKDIR /old/c/d/e/f\nRUN chmod 600 /copy/a/b/f && chown 0 /kept/gone\n"
+            "COPY <<END /copy/c/d/text\ntext\nEND\nARG SOURCE_DATE_EPOCH\nRUN echo $SOURCE_DATE_EPOCH >/date"
+        )
+        date = 1700000000
+        self.assertEqual(self.digest(f"--build-arg=SOURCE_DATE_EPOCH={date}"), buildkit.digest(self.dir, date=date))
+
     def test_also_on_a_pinned_image(self) -> None:
-        self.write("Dockerfile", f"FROM {HOST}/{TOP}@{World(signed()).recorded(TOP)}\nCOPY Dockerfile /\n")
+        image = f"{HOST}/{TOP}@{World(signed()).recorded(TOP)}"
+        copies = f"COPY --from={image} . /all\nCOPY --from={image} /below /part\nCOPY Dockerfile /all/below/\n"
+        self.write("Dockerfile", f"FROM {image}\nUSER 7\nCOPY Dockerfile /\n{copies}")
         self.assertEqual(self.digest(), buildkit.digest(self.dir))

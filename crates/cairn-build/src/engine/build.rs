@@ -4,7 +4,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Config};
-use cairn_core::plan::{ImageRef, Plan};
+use cairn_core::plan::{Base, ImageRef, Plan};
 
 use super::measured::StepTime;
 use super::package::Package;
@@ -57,9 +57,11 @@ impl Package<'_> {
         };
         let config = &plan.stages.last().expect("a plan ends with its target").config;
         // Recorded digests of packages have the annotation on every layer.
-        let own: usize = drivers::layered(&plan).iter().map(|stage| plan.stages[*stage].steps.len()).sum();
-        let inherited = if self.source.application.is_some() { layers.len() - own } else { 0 };
-        let mut built = self.seal(config, &layers, inherited, started)?;
+        let base = match &plan.stages[drivers::layered(&plan)[0]].base {
+            Base::Image(base) if self.source.application.is_some() => Some(self.image(base)?),
+            _ => None,
+        };
+        let mut built = self.seal(config, &layers, base.as_deref(), started)?;
         built.record.host = self.engine.host(lineage);
         if let Some(steps) = steps {
             built.steps = StepTime::sum(&steps);
@@ -135,11 +137,12 @@ impl Package<'_> {
         &self,
         config: &Config,
         layers: &[image::Layer],
-        inherited: usize,
+        base: Option<&image::Image>,
         started: Instant,
     ) -> Result<Built, Error> {
         let store = &self.engine.store;
-        let assembled = image::assemble_on(config, layers, inherited);
+        let date = self.source.application.as_ref().map(|application| application.date.clone());
+        let assembled = image::assemble_on(config, layers, base, &date.unwrap_or_default());
         store.put_blob(&assembled.config_bytes)?;
         store.put_blob(&assembled.manifest_bytes)?;
         let (manifest, config_digest) = (assembled.manifest_digest, assembled.config_digest);

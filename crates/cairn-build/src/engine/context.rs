@@ -6,15 +6,15 @@ use std::sync::Arc;
 use cairn_core::containerfile::wildcard::{has_wildcards, unescape};
 use cairn_core::tree::{self, FileEntry, FileKind, Reach};
 
+use crate::chain::Trees;
 use crate::files::checkout::Checkout;
-use crate::owner::Ownership;
 use crate::steps::Key;
 use crate::view::{Layer, Node, View, components};
 
 /// The files that the definition of `package` lists.
-pub fn view(package: &tree::Package, ownership: Ownership, exact_modes: bool) -> View {
+pub fn view(package: &tree::Package, trees: &Trees, exact_modes: bool) -> View {
     let checkout = (!exact_modes).then(|| Checkout::new(&package.files));
-    View::new(vec![Arc::new(Layer::directory(package.dir.clone(), checkout))], ownership)
+    trees.view_of(vec![Arc::new(Layer::directory(package.dir.clone(), checkout))])
 }
 
 /// Adds to `key` all of a package's `view` that `sources` can reach: names, kinds and contents.

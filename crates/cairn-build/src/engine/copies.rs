@@ -3,7 +3,7 @@
 use std::fs;
 
 use cairn_core::digest::Digest;
-use cairn_core::plan;
+use cairn_core::plan::{self, CopyFrom, ImageRef};
 
 use super::context::is_root;
 use super::stage::{Build, CurrentStep, Files, Made, Output, is_linked};
@@ -71,9 +71,12 @@ impl Build<'_> {
             unpack: op.unpack,
             undated: &self.undated(at, from.as_ref()),
         };
-        let from = self.view_of(from.as_ref())?;
+        let mut from = self.view_of(from.as_ref())?;
+        // For Docker, these two are directories that have just been written.
+        from.is_undated = matches!(&op.from, CopyFrom::Image(ImageRef::Digest { name, .. })
+            if name == "directory" || self.package.source.is_lock(name));
         let nothing = self.package.engine.trees.nothing();
-        let key = finish(key, at, op.unpack);
+        let key = self.dated(finish(key, at, op.unpack));
         self.produce(at, key, files, |build, root| {
             let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
             copy.run(&from, &mut upper)?;
@@ -149,7 +152,7 @@ impl Build<'_> {
         let copy =
             Copy { owner, mode: op.chmod.as_ref(), ..Copy::plain(op.source.to_string(), &[], &op.dest) };
         let nothing = self.package.engine.trees.nothing();
-        let key = finish(key, at, op.unpack);
+        let key = self.dated(finish(key, at, op.unpack));
         self.produce(at, key, files, |build, root| {
             let mut file = fs::File::open(build.fetch(op)?)?;
             let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
@@ -192,7 +195,7 @@ impl Build<'_> {
         let mut key = Key::new("mkdir 1");
         key.number(at.output as u64).digests(&files.chain.ids()).text(&op.path);
         add_attributes(&mut key, owner, None);
-        self.produce(at, key.finish(), files, |_, root| {
+        self.produce(at, self.dated(key.finish()), files, |_, root| {
             let mut upper = Upper::new(root.to_owned(), &below)?;
             upper.make_directories(op.path.as_bytes(), owner.unwrap_or((0, 0)))?;
             Ok(Made::by_copying(upper.finish()?))

@@ -66,7 +66,7 @@ impl Build<'_> {
         files: &mut Files,
     ) -> Result<(), Cause> {
         let request = self.request(at, op, files)?;
-        let (key, caches) = self.kept_caches(op, request.key())?;
+        let (key, caches) = self.kept_caches(op, self.dated(request.key()))?;
         let below = self.package.engine.trees.view(&request.chain)?;
         self.produce(at, key, files, |build, root| build.execute(at, &request, &caches, &below, root))
     }
@@ -79,6 +79,11 @@ impl Build<'_> {
         // As under runc, HOME comes from the image's /etc/passwd unless the definition sets it.
         if !env.iter().any(|(name, _)| name == "HOME") {
             env.push(("HOME".to_owned(), users::home(uid, &view)?));
+        }
+        let date = self.package.source.date();
+        if date != 0 && !env.iter().any(|(name, value)| name == "SOURCE_DATE_EPOCH" && value != "0") {
+            env.retain(|(name, _)| name != "SOURCE_DATE_EPOCH");
+            env.push(("SOURCE_DATE_EPOCH".to_owned(), date.to_string()));
         }
         // A definition alone cannot ask for a network: the user must have allowed it, too.
         let network = op.wants_network && self.package.engine.options.network;
@@ -153,7 +158,7 @@ impl Build<'_> {
         let sources = [source.to_owned()];
         let mut key = Key::new("mounted context 1");
         self.add_sources(&mut key, None, &sources)?;
-        let id = key.finish();
+        let id = self.dated(key.finish());
         let view = self.view_of(None)?;
         let node = view.lookup(source.as_bytes(), true)?;
         self.hold(&id)?;

@@ -141,8 +141,8 @@ impl<'a> Build<'a> {
         Self {
             package,
             plan,
-            context: context::view(package.source, engine.trees.ownership(), engine.options.exact_modes),
-            output: outputs(plan, image),
+            context: context::view(package.source, &engine.trees, engine.options.exact_modes),
+            output: outputs(plan, image, package.source.date() != 0),
             finished: Vec::new(),
             partial: None,
             logs: Logs::new(&engine.store, package.source),
@@ -402,6 +402,18 @@ impl<'a> Build<'a> {
         Ok(flat)
     }
 
+    /// The key of a result that has this build's date.
+    pub(super) fn dated(&self, key: Digest) -> Digest {
+        match self.package.source.date() {
+            0 => key,
+            date => {
+                let mut dated = Key::new("dated 1");
+                dated.bytes(key.as_bytes()).number(date.into());
+                dated.finish()
+            }
+        }
+    }
+
     /// Takes the result of `key` from the store, or makes it: `make` fills an empty
     /// directory that then becomes a tree on top of `files`.
     pub fn produce(
@@ -436,7 +448,9 @@ impl<'a> Build<'a> {
         let tmp = engine.store.tmp_dir()?;
         let root = new_root(tmp.path())?;
         self.origins = Origins::default();
+        let begun = SystemTime::now();
         let made = make(self, &root)?;
+        layer::postdate(&root, begun, self.package.source.date())?;
         if is_run {
             add_mount_points(&root, &engine.trees.view(&files.chain)?)?;
         }
@@ -509,7 +523,7 @@ impl<'a> Build<'a> {
             layer::prune(&alone, &below, &mut files)?;
         }
         let owners = engine.trees.ownership().owners(links.clone());
-        Ok(layer::pack(&engine.store, root, &owners)?)
+        Ok(layer::pack(&engine.store, root, &owners, self.package.source.date())?)
     }
 
     /// The record of a step whose tree and layer are still there.
@@ -561,8 +575,8 @@ pub(super) fn fresh(key: &Digest) -> Digest {
     fresh.finish()
 }
 
-/// What the steps of each stage give.
-fn outputs(plan: &Plan, image: bool) -> Vec<Output> {
+/// What the steps of each stage give. Unpacking a layer drops its dates, so a dated one is never its own tree.
+fn outputs(plan: &Plan, image: bool, is_dated: bool) -> Vec<Output> {
     let mut output = vec![Output::Tree; plan.stages.len()];
     let mut steps = 0;
     let mut next = plan.stages.len().checked_sub(1).filter(|_| image);
@@ -581,7 +595,7 @@ fn outputs(plan: &Plan, image: bool) -> Vec<Output> {
         };
     }
     for stage in chain {
-        output[stage] = if steps == 1 { Output::SoleLayer } else { Output::Layer };
+        output[stage] = if steps == 1 && !is_dated { Output::SoleLayer } else { Output::Layer };
     }
     output
 }

@@ -73,6 +73,7 @@ impl Chain {
 pub struct Trees {
     store: Arc<Store>,
     ownership: Ownership,
+    date: u32,
 }
 
 /// Why a tree could not be had.
@@ -86,10 +87,10 @@ pub enum Error {
 }
 
 impl Trees {
-    /// The trees of `store`.
-    pub fn new(store: Arc<Store>) -> Self {
+    /// The trees of `store`, as a build with this date sees them.
+    pub fn new(store: Arc<Store>, date: u32) -> Self {
         let ownership = if store.is_root() { Ownership::Disk } else { Ownership::Logical };
-        Self { store, ownership }
+        Self { store, ownership, date }
     }
 
     /// How owners are written in this store.
@@ -117,12 +118,19 @@ impl Trees {
             Ok(Arc::new(Layer::tree(self.store.tree_path(&tree.id), links, !tree.plain)))
         };
         let layers = chain.trees.iter().rev().map(layer).collect::<Result<_, _>>()?;
-        Ok(View::new(layers, self.ownership))
+        Ok(self.view_of(layers))
     }
 
     /// No files at all.
     pub fn nothing(&self) -> View {
-        View::new(Vec::new(), self.ownership)
+        self.view_of(Vec::new())
+    }
+
+    /// The view of these layers, topmost first.
+    pub fn view_of(&self, layers: Vec<Arc<Layer>>) -> View {
+        let mut view = View::new(layers, self.ownership);
+        view.date.0 = self.date.into();
+        view
     }
 
     /// Moves the finished directory at `tree` to its place. `id` is the key of a step, or

@@ -35,7 +35,7 @@ use crate::owner::Owner;
 use crate::steps::Key;
 use crate::times::Undated;
 use crate::view::{Inner, Node, View, components, join};
-use upper::{Attributes, Content, EPOCH, Upper, WriteError};
+use upper::{Attributes, Content, Upper, WriteError};
 
 /// Why a copy could not be made.
 #[derive(Debug, thiserror::Error)]
@@ -171,7 +171,10 @@ impl Copy<'_> {
         if !node.meta.is_dir() {
             return walk.leaf(node, &target);
         }
-        walk.children(node, b"", &target)
+        walk.children(node, b"", &target)?;
+        // The root of a tree has the time at which it was made.
+        to.date_directory(&target, if node.path.is_empty() { from.date } else { from.mtime(node) });
+        Ok(())
     }
 
     /// Where a source goes. Directories on the way are made; links are followed.
@@ -210,7 +213,8 @@ impl Copy<'_> {
         let target = self.target(to, false, name)?;
         let mode = self.mode.map_or(mode, |change| change.apply(mode, false));
         let owner = self.owner.unwrap_or((0, 0));
-        to.file(&target, content, &Attributes { owner, mode, mtime: EPOCH })?;
+        let mtime = to.view().date;
+        to.file(&target, content, &Attributes { owner, mode, mtime })?;
         to.came_from(&target, Some(origin));
         Ok(())
     }
@@ -281,7 +285,8 @@ impl Walk<'_, '_> {
     fn leaf(&mut self, node: &Node, target: &[u8]) -> Result<(), Error> {
         self.content(node, target)?;
         let tree = self.copy.undated.get(node.tree()).and_then(Option::as_ref);
-        let origin = tree.filter(|_| self.from.mtime(node) == EPOCH).map(|tree| tree.origin(&node.path));
+        let origin =
+            tree.filter(|_| self.from.mtime(node) == self.from.date).map(|tree| tree.origin(&node.path));
         self.to.came_from(target, origin);
         Ok(())
     }

@@ -9,6 +9,7 @@ use std::io::{self, Write};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
+use std::time::{SystemTime, UNIX_EPOCH};
 
 use cairn_core::store::{self, Store};
 use cairn_core::{image, tar};
@@ -35,9 +36,9 @@ pub enum Error {
 }
 
 /// Writes the tree at `root` as a layer into the store.
-pub fn pack(store: &Store, root: &Path, owners: &tar::Owners) -> Result<image::Layer, Error> {
+pub fn pack(store: &Store, root: &Path, owners: &tar::Owners, date: u32) -> Result<image::Layer, Error> {
     let writer = io::BufWriter::with_capacity(1 << 20, store.blob_writer()?);
-    let mut writer = tar::write_tree(root, owners, writer)?;
+    let mut writer = tar::write_dated_tree(root, owners, date, writer)?;
     writer.flush()?;
     let writer = writer.into_inner().map_err(io::IntoInnerError::into_error)?;
     let (digest, size) = writer.commit(None)?;
@@ -117,6 +118,26 @@ pub fn forget_times(root: &Path) -> io::Result<()> {
     all.iter().try_for_each(|disk| set_time(disk, EPOCH))
 }
 
+/// Gives `date` to what a step has written since it `began`, if the clock has not reached that date. A layer would
+/// keep such a time, because it is earlier.
+pub fn postdate(root: &Path, began: SystemTime, date: u32) -> io::Result<()> {
+    // The kernel stamps files by a coarser clock.
+    let began = began.duration_since(UNIX_EPOCH).unwrap_or_default().as_secs() as i64 - 1;
+    let early = began..i64::from(date);
+    if early.is_empty() {
+        return Ok(());
+    }
+    walk(root, b"", &mut |disk, _, meta| match early.contains(&meta.mtime()) {
+        true => set_time(disk, (date.into(), 0)),
+        false => Ok(()),
+    })
+}
+
+/// Undoes what adding or removing a name has done to the time of a directory, where a layer has that time.
+fn keep_time(disk: &Path, meta: &fs::Metadata, view: &View) -> io::Result<()> {
+    if view.date == EPOCH { Ok(()) } else { set_time(disk, (meta.mtime(), meta.mtime_nsec())) }
+}
+
 /// Takes out of the tree that `above` shows all that is the same in `below`, a directory only if
 /// nothing in it is left. `above` is a view of that tree alone.
 ///
@@ -158,6 +179,7 @@ fn prune_directory(
             if node.meta.is_dir() { fs::remove_dir(&path) } else { fs::remove_file(&path) }
         })?;
     }
+    keep_time(&disk, &dir.meta, below)?;
     Ok(empty)
 }
 
@@ -200,7 +222,7 @@ fn spell_out(root: &Path, below: &View, path: &[u8]) -> io::Result<()> {
             Err(error) => return Err(error),
         }
     }
-    Ok(())
+    keep_time(&disk, &meta, below)
 }
 
 /// Called with a place on disk, the path in the tree, and what is there.

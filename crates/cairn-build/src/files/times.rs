@@ -162,8 +162,8 @@ impl<'a> Comparison<'a> {
         if let Some(origins) = self.origins(&id)? {
             return Ok(origins.get(&node.path).map_or(time, Time::Of));
         }
-        // All files of an image are as old as 1970; what else is, a command left as it was.
-        if time != Time::At((0, 0)) || self.store.has_blob(&id) {
+        // All files of an image are as old as 1970. What else has no time of its own, a command left as it was.
+        if time != Time::At(below.date) || self.store.has_blob(&id) {
             return Ok(time);
         }
         let lower = below.without(node.tree() + 1);

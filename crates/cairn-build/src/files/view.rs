@@ -44,6 +44,10 @@ pub struct View {
     /// Topmost first.
     layers: Vec<Arc<Layer>>,
     ownership: Ownership,
+    /// The time of what has none of its own: an application's date, or else 1970.
+    pub date: (i64, i64),
+    /// No file has a time of its own.
+    pub is_undated: bool,
 }
 
 /// One tree of a view.
@@ -124,18 +128,18 @@ impl Layer {
 impl View {
     /// The view of `layers`, topmost first. None at all is an empty root.
     pub fn new(layers: Vec<Arc<Layer>>, ownership: Ownership) -> Self {
-        Self { layers, ownership }
+        Self { layers, ownership, date: (0, 0), is_undated: false }
     }
 
     /// The same with one more tree on top.
     pub fn under(&self, top: Arc<Layer>) -> Self {
         let layers = std::iter::once(top).chain(self.layers.iter().cloned()).collect();
-        Self { layers, ownership: self.ownership }
+        Self { layers, ..*self }
     }
 
     /// The same without the `count` topmost trees.
     pub fn without(&self, count: usize) -> Self {
-        Self { layers: self.layers[count..].to_vec(), ownership: self.ownership }
+        Self { layers: self.layers[count..].to_vec(), ..*self }
     }
 
     /// The root directory; `None` if there is no tree at all.
@@ -369,7 +373,8 @@ impl View {
     pub fn mtime(&self, node: &Node) -> (i64, i64) {
         let time = (node.meta.mtime(), node.meta.mtime_nsec());
         match self.checkout(node) {
-            Some(_) if time.0 >= 0 => (0, 0),
+            Some(_) if time.0 >= 0 => self.date,
+            None if self.is_undated => self.date,
             _ => time,
         }
     }

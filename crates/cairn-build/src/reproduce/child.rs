@@ -11,6 +11,7 @@ use crate::reproduce::{Same, Witness, conditions};
 use crate::secrets::Secrets;
 use cairn_core::digest::Digest;
 use cairn_core::tree::Name;
+use cairn_core::tree::application::DATE_ARGUMENT;
 use std::collections::BTreeMap;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -74,6 +75,7 @@ impl<'a> Child<'a> {
         for package in engine.tree.packages.values().filter(|package| package.application.is_some()) {
             options.push(format!("--file={}", site.dockerfile().display()));
             options.push(format!("--target={}", package.recipe.stages.len() - 1));
+            options.push(format!("--build-arg={DATE_ARGUMENT}={}", package.date()));
             let args =
                 package.args.iter().chain(engine.options.proxies.iter().map(|(name, value)| (name, value)));
             options.extend(args.map(|(name, value)| format!("--build-arg={name}={value}")));

@@ -4,7 +4,7 @@ use crate::digest::Digest;
 use crate::index::{Descriptor, Index};
 use crate::json::Value;
 
-use super::{CONFIG_TYPE, CREATED, Config, History, LAYER_TYPE, Layer, MANIFEST_TYPE};
+use super::{CONFIG_TYPE, CREATED, Config, Date, History, Image, LAYER_TYPE, Layer, MANIFEST_TYPE};
 
 /// The two documents of an image, ready to be stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,14 +19,15 @@ pub struct Assembled {
 /// Writes the documents of the image with this `config` and these `layers`, lowest
 /// first.
 pub fn assemble(config: &Config, layers: &[Layer]) -> Assembled {
-    assemble_on(config, layers, 0)
+    assemble_on(config, layers, None, &Date::default())
 }
 
-/// The same where the lowest `inherited` layers are those of a base image, which BuildKit leaves without an annotation.
-pub fn assemble_on(config: &Config, layers: &[Layer], inherited: usize) -> Assembled {
-    let config_bytes = config_document(config, layers).compact().into_bytes();
+/// The same for an application. What it inherits from its `base` gets neither its date nor an annotation.
+pub fn assemble_on(config: &Config, layers: &[Layer], base: Option<&Image>, date: &Date) -> Assembled {
+    let (inherited, lines) = base.map_or((0, 0), |base| (base.layers.len(), base.config.history.len()));
+    let config_bytes = config_document(config, layers, lines, date).compact().into_bytes();
     let config_digest = Digest::of(&config_bytes);
-    let manifest = manifest_document(config_digest, config_bytes.len(), layers, inherited);
+    let manifest = manifest_document(config_digest, config_bytes.len(), layers, inherited, date);
     let manifest_bytes = manifest.indented().into_bytes();
     let manifest_digest = Digest::of(&manifest_bytes);
     Assembled { config_bytes, config_digest, manifest_bytes, manifest_digest }
@@ -45,10 +46,16 @@ pub(crate) fn platform(config: &Config) -> Value {
     Value::object([("architecture", config.architecture.as_str().into()), ("os", config.os.as_str().into())])
 }
 
-fn manifest_document(config: Digest, config_size: usize, layers: &[Layer], inherited: usize) -> Value {
+fn manifest_document(
+    config: Digest,
+    config_size: usize,
+    layers: &[Layer],
+    inherited: usize,
+    date: &Date,
+) -> Value {
     let layers = layers.iter().enumerate().map(|(index, layer)| {
         let mut descriptor = descriptor(LAYER_TYPE, layer.digest, layer.size);
-        let rewritten = Value::object([("buildkit/rewritten-timestamp", "0".into())]);
+        let rewritten = Value::object([("buildkit/rewritten-timestamp", date.seconds.to_string().into())]);
         descriptor.extend((index >= inherited).then_some(("annotations", rewritten)));
         Value::object(descriptor)
     });
@@ -74,7 +81,9 @@ fn number(size: u64) -> Value {
 }
 
 /// The members stand in the order of the fields in BuildKit's Go structs, because the digest depends on it.
-fn config_document(config: &Config, layers: &[Layer]) -> Value {
+fn config_document(config: &Config, layers: &[Layer], inherited: usize, date: &Date) -> Value {
+    let created = |line: usize| if line < inherited { CREATED } else { &date.text };
+    let lines = config.history.iter().enumerate().map(|(line, entry)| history(entry, created(line)));
     let diff_ids = list(layers.iter().map(|layer| layer.digest.to_string().into()).collect());
     let mut members = vec![("architecture", config.architecture.as_str().into())];
     if !config.author.is_empty() {
@@ -82,8 +91,8 @@ fn config_document(config: &Config, layers: &[Layer]) -> Value {
     }
     members.extend([
         ("config", execution(config)),
-        ("created", CREATED.into()),
-        ("history", Value::Array(config.history.iter().map(history).collect())),
+        ("created", created(config.history.len().saturating_sub(1)).into()),
+        ("history", Value::Array(lines.collect())),
         ("os", config.os.as_str().into()),
         ("rootfs", Value::object([("type", "layers".into()), ("diff_ids", diff_ids)])),
     ]);
@@ -139,8 +148,8 @@ fn set(names: &std::collections::BTreeSet<String>) -> Value {
     Value::object(names.iter().map(|name| (name, Value::Object(Vec::new()))))
 }
 
-fn history(entry: &History) -> Value {
-    let mut members = vec![("created", CREATED.into())];
+fn history(entry: &History, created: &str) -> Value {
+    let mut members = vec![("created", created.into())];
     if !entry.created_by.is_empty() {
         members.push(("created_by", entry.created_by.as_str().into()));
     }

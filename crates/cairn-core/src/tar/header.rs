@@ -15,7 +15,7 @@ const MAX_ID: u64 = 0o7777777;
 const MAX_SIZE: u64 = 0o77777777777;
 
 /// Appends everything that precedes the data of `entry`.
-pub(super) fn encode(entry: &Entry, out: &mut Vec<u8>) {
+pub(super) fn encode(entry: &Entry, time: u32, out: &mut Vec<u8>) {
     let name = stored_name(entry);
     let link: &[u8] = match &entry.kind {
         Kind::Hardlink { target } | Kind::Symlink { target } => target,
@@ -25,7 +25,7 @@ pub(super) fn encode(entry: &Entry, out: &mut Vec<u8>) {
     add_records(entry, link, &mut records);
     let (prefix, rest) = split(&name).unwrap_or((b"", &name));
     if records.is_empty() && fits_field(rest) {
-        out.extend_from_slice(&main_header(entry, prefix, rest, link));
+        out.extend_from_slice(&main_header(entry, time, prefix, rest, link));
         return;
     }
     if !fits_field(&name) {
@@ -36,7 +36,7 @@ pub(super) fn encode(entry: &Entry, out: &mut Vec<u8>) {
     out.extend_from_slice(&pax_header(&name, records.len() as u64));
     out.extend_from_slice(&records);
     out.resize(out.len() + padding(records.len() as u64), 0);
-    out.extend_from_slice(&main_header(entry, b"", &name, link));
+    out.extend_from_slice(&main_header(entry, time, b"", &name, link));
 }
 
 /// How many zero bytes follow data of this length.
@@ -120,7 +120,7 @@ fn pax_header(name: &[u8], size: u64) -> [u8; BLOCK] {
     block.seal()
 }
 
-fn main_header(entry: &Entry, prefix: &[u8], name: &[u8], link: &[u8]) -> [u8; BLOCK] {
+fn main_header(entry: &Entry, time: u32, prefix: &[u8], name: &[u8], link: &[u8]) -> [u8; BLOCK] {
     let (kind, major, minor) = match entry.kind {
         Kind::File { .. } | Kind::Whiteout | Kind::Opaque => (b'0', 0, 0),
         Kind::Hardlink { .. } => (b'1', 0, 0),
@@ -136,7 +136,7 @@ fn main_header(entry: &Entry, prefix: &[u8], name: &[u8], link: &[u8]) -> [u8; B
     block.octal(108, 8, entry.uid);
     block.octal(116, 8, entry.gid);
     block.octal(124, 12, entry.size());
-    block.octal(136, 12, 0);
+    block.octal(136, 12, time.into());
     block.0[156] = kind;
     block.text(157, NAME, link);
     block.octal(329, 8, u64::from(major));

@@ -149,7 +149,7 @@ impl<R: Read> Reader<R> {
             // Writing the entry again and comparing the bytes catches every other spelling, without a list of them.
             if self.accept == Strictness::Canonical {
                 let mut canonical = Vec::with_capacity(self.raw.len());
-                header::encode(&entry, &mut canonical);
+                header::encode(&entry, 0, &mut canonical);
                 if canonical != self.raw {
                     return Err(ReadError::NotCanonical { path: lossy(&entry.path) });
                 }

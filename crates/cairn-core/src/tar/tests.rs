@@ -373,13 +373,13 @@ fn numbers_that_do_not_fit_their_field_go_into_records() {
     ];
     for (entry, records) in cases {
         let mut bytes = Vec::new();
-        header::encode(&entry, &mut bytes);
+        header::encode(&entry, 0, &mut bytes);
         let got = if bytes.len() == BLOCK { &[] } else { &bytes[BLOCK..BLOCK + records.len()] };
         assert_eq!(got, records, "{}", String::from_utf8_lossy(got));
     }
     let large = Entry { kind: Kind::File { size: 1 << 33 }, ..entry(b"a", 0, 0) };
     let mut bytes = Vec::new();
-    header::encode(&large, &mut bytes);
+    header::encode(&large, 0, &mut bytes);
     assert_eq!(&bytes[BLOCK..BLOCK + 19], b"19 size=8589934592\n");
 }
 

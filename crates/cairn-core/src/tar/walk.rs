@@ -48,17 +48,22 @@ pub enum WalkError {
 /// becomes one. Extended attributes are refused, except those that say nothing about
 /// the image: overlayfs's own, SELinux labels and [`OWNER_XATTR`].
 pub fn write_tree<W: Write>(root: &Path, owners: &Owners, out: W) -> Result<W, WalkError> {
-    write(root, owners, out, true)
+    write_dated_tree(root, owners, 0, out)
+}
+
+/// As [`write_tree`], but what is older than `date` keeps its time, and the rest gets that date, as in BuildKit.
+pub fn write_dated_tree<W: Write>(root: &Path, owners: &Owners, date: u32, out: W) -> Result<W, WalkError> {
+    write(root, owners, out, true, date)
 }
 
 /// As [`write_tree`], for what can be in a build step's tree but not in a layer: an
 /// opaque directory gets its entry, other extended attributes are passed over.
 pub(crate) fn write_any_tree<W: Write>(root: &Path, owners: &Owners, out: W) -> Result<W, WalkError> {
-    write(root, owners, out, false)
+    write(root, owners, out, false, 0)
 }
 
-fn write<W: Write>(root: &Path, owners: &Owners, out: W, layer: bool) -> Result<W, WalkError> {
-    let mut walk = Walk { owners, layer, writer: Writer::new(out), inodes: HashMap::new() };
+fn write<W: Write>(root: &Path, owners: &Owners, out: W, layer: bool, date: u32) -> Result<W, WalkError> {
+    let mut walk = Walk { owners, layer, date, writer: Writer::new(out), inodes: HashMap::new() };
     walk.children(root, &[])?;
     Ok(walk.writer.finish()?)
 }
@@ -67,6 +72,7 @@ struct Walk<'a, W: Write> {
     owners: &'a Owners,
     /// What layers cannot carry is refused.
     layer: bool,
+    date: u32,
     writer: Writer<W>,
     /// The first path of each file that has several.
     inodes: HashMap<(u64, u64), Vec<u8>>,
@@ -109,6 +115,10 @@ impl<W: Write> Walk<'_, W> {
 
     fn write(&mut self, disk: &Path, path: Vec<u8>, meta: &Metadata) -> Result<(), WalkError> {
         let (entry, opaque) = self.entry(disk, path, meta)?;
+        self.writer.time = match entry.kind {
+            Kind::Whiteout => 0,
+            _ => u32::try_from(meta.mtime()).map_or(self.date, |time| time.min(self.date)),
+        };
         if entry.size() == 0 {
             self.writer.append(&entry, &mut io::empty())?;
         } else {

@@ -21,6 +21,8 @@ use super::{BLOCK, BUFFER, Entry, Violation, header};
 /// ```
 pub struct Writer<W: Write> {
     out: W,
+    /// The time of the entries that follow. Only an application's layers have another than 0.
+    pub time: u32,
     rules: Rules,
     head: Vec<u8>,
     buffer: Vec<u8>,
@@ -43,14 +45,14 @@ impl<W: Write> Writer<W> {
     /// A writer of a new layer. `out` is written to in pieces of any size.
     pub fn new(out: W) -> Writer<W> {
         let rules = Rules::new(true);
-        Writer { out, rules, head: Vec::new(), buffer: vec![0; BUFFER] }
+        Writer { out, time: 0, rules, head: Vec::new(), buffer: vec![0; BUFFER] }
     }
 
     /// Writes `entry`; `data` must give exactly its [`Entry::size`] bytes.
     pub fn append(&mut self, entry: &Entry, data: &mut dyn Read) -> Result<(), WriteError> {
         self.rules.admit(entry)?;
         self.head.clear();
-        header::encode(entry, &mut self.head);
+        header::encode(entry, self.time, &mut self.head);
         self.out.write_all(&self.head)?;
         self.copy(entry, data)
     }

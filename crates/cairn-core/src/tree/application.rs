@@ -13,7 +13,7 @@ use super::{Error, FileEntry, FileKind, Name, Package, Reach, StatCache, Tree, r
 use crate::containerfile::ignore::Patterns;
 use crate::containerfile::{self, Recipe};
 use crate::digest::Digest;
-use crate::image::Config;
+use crate::image::{Config, Date};
 use crate::path::clean;
 use crate::plan::{self, CopyFrom, ImageRef, Needs, Op, Plan};
 use crate::platform::Platform;
@@ -24,6 +24,9 @@ pub const SETTINGS: &str = "cairn.toml";
 /// The group in the name of every application.
 pub const GROUP: &str = "app";
 
+/// The build argument by which `reproduce` gives its second build the date.
+pub const DATE_ARGUMENT: &str = "CAIRN_DATE";
+
 /// What to read.
 #[derive(Clone, Debug)]
 pub struct Selection {
@@ -33,6 +36,7 @@ pub struct Selection {
     pub target: Option<String>,
     pub args: BTreeMap<String, String>,
     pub locks: BTreeMap<String, String>,
+    pub date: Date,
     /// What cairn has written into the context. It is left out unless an instruction names it.
     pub outputs: Vec<String>,
 }
@@ -44,6 +48,8 @@ pub struct Application {
     pub hidden: Patterns,
     /// cairn's own files that it leaves out although the ignore file does not, and that Docker would copy.
     pub unlisted: Vec<String>,
+    /// What its new files and its commands get as the date.
+    pub date: Date,
     /// The ignore file that counts. It need not exist.
     pub ignore_file: PathBuf,
     /// The sources of all `COPY` and `ADD` lines, and whether each is in another stage or context.
@@ -113,7 +119,7 @@ impl Tree {
         mut recipe: Recipe,
         cache: &StatCache,
     ) -> Result<Tree, Error> {
-        let Selection { name, dir, target, args, locks, outputs } = selection;
+        let Selection { name, dir, target, args, locks, date, outputs } = selection;
         let invalid = |error| Error::Recipe(Box::new(error));
         if let Some(target) = &target {
             recipe.stages.truncate(plan::stage_index(&recipe, target).map_err(invalid)? + 1);
@@ -144,6 +150,10 @@ impl Tree {
         if let Some(epoch) = args.get("SOURCE_DATE_EPOCH").filter(|epoch| *epoch != "0") {
             settings.push(format!("epoch {epoch:?}"));
         }
+        if date.seconds != 0 {
+            settings.push(format!("date {}", date.text));
+        }
+        application.date = date;
         let package = Package {
             name: name.clone(),
             dir,
@@ -194,6 +204,7 @@ impl Application {
         Ok(Application {
             hidden,
             unlisted,
+            date: Date::default(),
             ignore_file: path,
             copied: Vec::new(),
             locks,

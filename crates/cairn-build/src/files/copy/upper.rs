@@ -22,7 +22,7 @@ use crate::owner::{self, LinkOwners, Owner, Ownership};
 use crate::times::Origins;
 use crate::view::{Inner, Layer, Node, View, components, join};
 
-/// The time of what has none of its own.
+/// The time of a package's files.
 pub const EPOCH: (i64, i64) = (0, 0);
 
 /// Something stands where something of another kind should be written.
@@ -83,6 +83,8 @@ pub fn split(path: &[u8]) -> (&[u8], &[u8]) {
 struct Directory {
     mode: u32,
     mtime: (i64, i64),
+    /// Its time stays, whatever is written into it.
+    is_settled: bool,
 }
 
 /// Owner, permissions and time of something new.
@@ -105,7 +107,9 @@ impl Upper {
         };
         let mut upper = Self::resume(root, below);
         upper.own(b"", base.0)?;
-        upper.directories.insert(Inner::new(), Directory { mode: base.1, mtime: EPOCH });
+        upper
+            .directories
+            .insert(Inner::new(), Directory { mode: base.1, mtime: below.date, is_settled: false });
         Ok(upper)
     }
 
@@ -146,7 +150,7 @@ impl Upper {
             }
             return Ok(path);
         }
-        self.directory(&path, &Attributes { owner, mode: 0o755, mtime: EPOCH })?;
+        self.directory(&path, &Attributes { owner, mode: 0o755, mtime: self.below.date })?;
         Ok(path)
     }
 
@@ -160,10 +164,13 @@ impl Upper {
             There::Nothing if self.replaced.contains(path) && self.below_directory(path)?.is_some() => {
                 return Err(WriteError::Again(lossy(path)));
             }
-            There::Directory | There::Nothing => self.raw_directory(path)?,
+            There::Nothing => self.touch_parent(path),
+            There::Directory => {}
         }
+        self.raw_directory(path)?;
         self.own(path, new.owner)?;
-        self.directories.insert(path.to_vec(), Directory { mode: new.mode, mtime: new.mtime });
+        self.directories
+            .insert(path.to_vec(), Directory { mode: new.mode, mtime: new.mtime, is_settled: true });
         Ok(())
     }
 
@@ -176,20 +183,43 @@ impl Upper {
             if self.directories.contains_key(&parent) {
                 continue;
             }
+            let mut mtime = self.below.date;
             let (owner, mode) = match self.there(&parent)? {
                 There::Other => return Err(WriteError::NotDirectory(lossy(&parent))),
-                There::Nothing => (owner, 0o755),
+                There::Nothing => {
+                    self.touch_parent(&parent);
+                    (owner, 0o755)
+                }
                 There::Directory => {
                     let node = self.view.lookup(&parent, false)?;
                     let node = node.ok_or_else(|| WriteError::NotDirectory(lossy(&parent)))?;
+                    if mtime != EPOCH {
+                        mtime = self.view.mtime(&node);
+                    }
                     (self.view.owner(&node)?, self.view.mode(&node))
                 }
             };
             self.raw_directory(&parent)?;
             self.own(&parent, owner)?;
-            self.directories.insert(parent.clone(), Directory { mode, mtime: EPOCH });
+            // A tree that is resumed only catches up on what a command has done.
+            let is_settled = !self.directories.contains_key(&Inner::new());
+            self.directories.insert(parent.clone(), Directory { mode, mtime, is_settled });
         }
         Ok(())
+    }
+
+    /// As on any file system, a new name changes the time of its directory.
+    fn touch_parent(&mut self, path: &[u8]) {
+        if let Some(parent) = self.directories.get_mut(split(path).0).filter(|parent| !parent.is_settled) {
+            parent.mtime = self.below.date;
+        }
+    }
+
+    /// In a dated build, the directory that another is copied into gets the time of that one, as in BuildKit.
+    pub fn date_directory(&mut self, path: &[u8], mtime: (i64, i64)) {
+        if let Some(directory) = self.directories.get_mut(path).filter(|_| self.below.date != EPOCH) {
+            directory.mtime = mtime;
+        }
     }
 
     fn raw_directory(&self, path: &[u8]) -> io::Result<()> {
@@ -206,7 +236,9 @@ impl Upper {
         match node {
             Some(node) if !node.meta.is_dir() => return Err(WriteError::NotDirectory(lossy(&path))),
             Some(_) => {}
-            None => self.directory(&path, &Attributes { owner: (0, 0), mode: 0o755, mtime: EPOCH })?,
+            None => {
+                self.directory(&path, &Attributes { owner: (0, 0), mode: 0o755, mtime: self.below.date })?
+            }
         }
         Ok(path)
     }
@@ -244,6 +276,7 @@ impl Upper {
             return Err(WriteError::Directory(lossy(path)));
         }
         self.origins.set(path, None);
+        self.touch_parent(path);
         let disk = self.disk(path);
         match fs::remove_file(&disk) {
             Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error.into()),

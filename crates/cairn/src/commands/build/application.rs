@@ -3,8 +3,8 @@
 use crate::args::Build;
 use crate::output::image_file::{self, Compression, is_stdout};
 use crate::output::{Output, print_json};
-use cairn_app::output::{Destination, Format, new_paths, write_archive, write_directory};
-use cairn_app::unused;
+use cairn_app::output::{Destination, Format, date_directory, new_paths, write_archive, write_directory};
+use cairn_app::{date, unused};
 use cairn_build::contents::Contents;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
@@ -12,6 +12,11 @@ use cairn_core::layout;
 use cairn_workspace::Workspace;
 
 pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
+    build_dated(workspace, args, output, args.update)
+}
+
+/// `may_redate` lets it record a new date and begin again.
+fn build_dated(workspace: &Workspace, args: &Build, output: Output, may_redate: bool) -> Result<()> {
     let destinations: Vec<_> =
         args.outputs.output.iter().map(|text| Destination::parse(text)).collect::<Result<_>>()?;
     for name in args.outputs.tag.iter().chain(destinations.iter().flat_map(|to| &to.name)) {
@@ -23,11 +28,11 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     }
     let whole = destinations.iter().filter(|to| to.format != Format::Directory);
     workspace.note_outputs(whole.map(|to| image_file::real_path(&to.path)))?;
-    if args.update {
-        workspace.warn_of_untracked_files();
-    }
     for package in workspace.tree()?.packages.values() {
         unused::check(package, workspace.settings()?)?;
+    }
+    if may_redate && workspace.settings()?.date.is_none() {
+        return build_dated(&workspace.with_new_date()?, args, output, false);
     }
     let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
@@ -40,6 +45,12 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> 
     }
     let built = &attempt.built[0];
     workspace.refuse_private_data(&built.record.image)?;
+    if may_redate && workspace.is_new_release(&targets[0], built.record.image)? {
+        return build_dated(&workspace.with_new_date()?, args, output, false);
+    }
+    if args.update {
+        workspace.warn_of_untracked_files();
+    }
     (engine.options.no_cache, engine.options.rebuild) = (false, false);
     engine.build(targets)?;
     for to in &destinations {
@@ -70,6 +81,7 @@ fn write(workspace: &Workspace, record: &BuildRecord, tags: &[String], to: &Dest
     let writing = format!("write {}", to.path.display());
     let image = layout::image(store, &record.image).map_err(doing("read the image"))?;
     let contents = || Contents::read(store, &image).map_err(doing("read the image"));
+    let date = workspace.tree()?.packages[&record.name].date();
     match to.format {
         Format::Image => {
             let compression = Compression::named_by(&to.path).unwrap_or(Compression::None);
@@ -79,11 +91,16 @@ fn write(workspace: &Workspace, record: &BuildRecord, tags: &[String], to: &Dest
         Format::Directory => {
             let contents = contents()?;
             workspace.note_outputs(new_paths(&contents, &to.path))?;
-            write_directory(&contents, &to.path)
+            write_directory(&contents, &to.path)?;
+            // With a date that never moves, make and rsync would miss changes.
+            if date > date::DEFAULT {
+                date_directory(&contents, &to.path, date).map_err(doing(&writing))?;
+            }
+            Ok(())
         }
         Format::Archive => {
             let contents = contents()?;
-            image_file::write_with(&to.path, |out| write_archive(&contents, out)).map(drop)
+            image_file::write_with(&to.path, |out| write_archive(&contents, date, out)).map(drop)
         }
     }
 }
