@@ -84,12 +84,14 @@ pub fn survey(packager: &Packager<'_>, names: &[Name], options: Options<'_>) -> 
         .filter(|(package, _)| !keeps_version(&package.name))
         .flat_map(|(_, upstreams)| upstreams);
     let led: BTreeSet<_> = leaders.filter(|one| one.is_main).map(Upstream::key).collect();
-    let mut sources = Vec::new();
+    let (mut sources, wants_remarks) = (Vec::new(), options.named || !options.only_fixes);
     for (package, upstreams) in &packages {
         // LLVM inside core/rust moves when core/llvm does.
         let own: Vec<&Upstream> = upstreams
             .iter()
             .filter(|one| one.is_main || keeps_version(&package.name) || !led.contains(&one.key()))
+            // A registry does not say what is a fix, so asking about thousands of crates would add nothing.
+            .filter(|one| one.is_main || wants_remarks || !matches!(one.origin, Origin::Registry(_)))
             .collect();
         let support = Support { schedule: options.branches.schedule(&package.name), now: options.now };
         let answers = look_up(packager, index.as_ref(), package, &own, support);
