@@ -40,7 +40,8 @@ impl Git<'_> {
 
     /// What a command prints, if it succeeds.
     pub fn run(self, arguments: &[&str]) -> Result<Vec<u8>, Error> {
-        program::run(&mut self.command(arguments))
+        let run = if matches!(self, Git::Untrusted(_)) { program::online } else { program::run };
+        run(&mut self.command(arguments))
     }
 
     /// The same as text.

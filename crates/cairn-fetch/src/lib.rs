@@ -13,6 +13,7 @@ pub mod git;
 pub mod image;
 #[cfg(feature = "index")]
 pub mod index;
+pub mod limits;
 pub mod program;
 pub mod settings;
 #[cfg(feature = "images")]

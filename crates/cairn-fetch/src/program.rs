@@ -1,8 +1,9 @@
 //! Running another program for what it prints.
 
+use crate::limits;
 use cairn_core::failure::Failure;
 use std::io;
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 
 /// Why a program gave no result.
 #[derive(Debug, thiserror::Error)]
@@ -15,8 +16,17 @@ pub enum Error {
 
 /// The standard output of a command that succeeds. It gets no input.
 pub fn run(command: &mut Command) -> Result<Vec<u8>, Error> {
+    stdout(command.stdin(Stdio::null()).output(), command)
+}
+
+/// The same for a command that speaks to a network, within the [`limits`].
+pub fn online(command: &mut Command) -> Result<Vec<u8>, Error> {
+    stdout(limits::watch(command, limits::MAX_BYTES, &mut || {}), command)
+}
+
+pub(crate) fn stdout(output: io::Result<Output>, command: &Command) -> Result<Vec<u8>, Error> {
     let program = command.get_program().display().to_string();
-    match command.stdin(Stdio::null()).output() {
+    match output {
         Err(source) => Err(Error::Start { program, source }),
         Ok(output) if output.status.success() => Ok(output.stdout),
         Ok(output) => {

@@ -1,8 +1,12 @@
 //! Running skopeo, which keeps digests and knows every kind of registry login.
 
+use crate::limits::{self, NO_ANSWER};
 use crate::program::{self, Error};
+use cairn_core::image::MAX_DOCUMENT;
+use std::collections::BTreeMap;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output};
+use std::sync::{Mutex, PoisonError};
 
 /// skopeo, for one registry. An image there is `HOST/PATH` with a tag or a digest.
 #[derive(Clone, Copy)]
@@ -12,49 +16,72 @@ pub struct Skopeo {
 
 const COPY: [&str; 3] = ["copy", "--quiet", "--preserve-digests"];
 
+/// Room for what skopeo writes beside an image: requests, and its cache of where blobs are.
+const OVERHEAD: u64 = 16 << 20;
+
 /// How skopeo says that a tag or a repository does not exist.
 const ABSENT: [&str; 4] = ["manifest unknown", "name unknown", "not found", "statuscode: 404"];
 
 impl Skopeo {
     /// The manifest or index of an image.
     pub fn manifest(self, image: &str) -> Result<Vec<u8>, Error> {
-        program::run(self.command(&["inspect", "--raw"], "--tls-verify=false").arg(remote(image)))
+        self.ask(&["inspect", "--raw"], image)
     }
 
     /// The configuration of an image.
     pub fn config(self, image: &str) -> Result<Vec<u8>, Error> {
-        program::run(self.command(&["inspect", "--config", "--raw"], "--tls-verify=false").arg(remote(image)))
+        self.ask(&["inspect", "--config", "--raw"], image)
     }
 
-    /// Copies an image to `destination`, which is in skopeo's notation and relative to `directory`.
+    /// Copies an image of at most `size` bytes to `destination`, which is in skopeo's notation and relative to
+    /// `directory`.
     pub fn pull(
         self,
         options: &[&str],
-        image: &str,
+        (image, size): (&str, u64),
         directory: &Path,
         destination: &str,
     ) -> Result<(), Error> {
-        let mut skopeo = self.command(&COPY, "--src-tls-verify=false");
+        let mut skopeo = self.command(&COPY, &["--src-tls-verify=false"]);
         skopeo.current_dir(directory).arg("--remove-signatures").args(options);
-        program::run(skopeo.args([&remote(image), destination])).map(drop)
+        run(skopeo.args([&remote(image), destination]), image, size).map(drop)
     }
 
     /// Copies what is called `name` in an OCI layout to the registry.
     pub fn push(self, options: &[&str], layout: &Path, name: &str, image: &str) -> Result<(), Error> {
-        let mut skopeo = self.command(&COPY, "--dest-tls-verify=false");
+        let mut skopeo = self.command(&COPY, &["--dest-tls-verify=false"]);
         skopeo.current_dir(layout).args(options);
-        program::run(skopeo.args([format!("oci:.:{name}"), remote(image)])).map(drop)
+        run(skopeo.args([format!("oci:.:{name}"), remote(image)]), image, u64::MAX).map(drop)
     }
 
-    fn command(self, arguments: &[&str], without_https: &str) -> Command {
+    fn ask(self, arguments: &[&str], image: &str) -> Result<Vec<u8>, Error> {
+        run(self.command(arguments, &["--tls-verify=false"]).arg(remote(image)), image, MAX_DOCUMENT as u64)
+    }
+
+    fn command(self, arguments: &[&str], without_https: &[&str]) -> Command {
         let mut skopeo = Command::new("skopeo");
         // cairn's gate decides what is trusted, not this machine's policy for skopeo.
         skopeo.arg("--insecure-policy").args(arguments);
         if !self.https {
-            skopeo.arg(without_https);
+            skopeo.args(without_https);
         }
         skopeo
     }
+}
+
+/// An image is looked for under several names, so a registry that was silent once is not waited for again.
+fn run(skopeo: &mut Command, image: &str, size: u64) -> Result<Vec<u8>, Error> {
+    static SILENT: Mutex<BTreeMap<String, Output>> = Mutex::new(BTreeMap::new());
+    let silent = || SILENT.lock().unwrap_or_else(PoisonError::into_inner);
+    let host = image.split('/').next().unwrap_or_default();
+    let earlier = silent().get(host).cloned();
+    let output = earlier.map_or_else(|| limits::watch(skopeo, size.saturating_add(OVERHEAD), &mut || {}), Ok);
+    if let Ok(output) = &output
+        && output.stderr.starts_with(NO_ANSWER.as_bytes())
+    {
+        silent().insert(host.to_owned(), output.clone());
+    }
+    program::stdout(output, skopeo)
 }
 
 /// Why skopeo failed. It says that in its last line.

@@ -12,7 +12,7 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
-use cairn_fetch::image::evidence::only_layer;
+use cairn_fetch::image::evidence::{MAX_BYTES, only_layer};
 use cairn_fetch::program;
 use cairn_fetch::skopeo::{self, Skopeo, is_absent};
 use cairn_trust::bundle::Bundle;
@@ -83,7 +83,9 @@ impl Repository {
         let Some(layer) = only_layer(&manifest) else { return Ok(Arc::default()) };
         let copy = store.tmp_dir().map_err(doing("make a directory"))?;
         let image = format!("{}/cairn-evidence@{}", self.place, Digest::of(&manifest));
-        self.skopeo().pull(&[], &image, copy.path(), "dir:.").map_err(|error| self.failed(&from, error))?;
+        self.skopeo()
+            .pull(&[], (&image, MAX_BYTES), copy.path(), "dir:.")
+            .map_err(|error| self.failed(&from, error))?;
         Ok(Arc::new(evidence::read(&copy.path().join(layer.hex())).unwrap_or_default()))
     }
 

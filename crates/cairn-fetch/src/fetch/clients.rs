@@ -13,11 +13,12 @@
 pub(super) mod cargo;
 
 use super::AttemptError;
+use crate::limits::{MAX_BYTES, watch};
 use cairn_core::plan::{Entry, Registry};
 use std::collections::BTreeMap;
 use std::env;
 use std::io;
-use std::process::{Command, ExitStatus, Stdio};
+use std::process::{Command, ExitStatus};
 use std::sync::{Mutex, PoisonError};
 
 /// The program that downloads from a registry.
@@ -94,20 +95,15 @@ fn run(registry: Registry, arguments: &[&str]) -> Result<(ExitStatus, String), A
     static RUNNING: [Mutex<()>; Registry::ALL.len()] = [const { Mutex::new(()) }; Registry::ALL.len()];
     let _alone = RUNNING[registry as usize].lock();
     let program = client(registry);
-    let output = Command::new(program)
-        .args(arguments)
-        .current_dir("/")
-        .env("LC_ALL", "C")
-        .env("NO_COLOR", "1")
-        .stdin(Stdio::null())
-        .output()
-        .map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => AttemptError::Client(format!(
-                "no {program} on this machine: install it, or set {} to the address of a mirror",
-                registry.argument()
-            )),
-            _ => error.into(),
-        })?;
+    let mut command = Command::new(program);
+    command.args(arguments).current_dir("/").envs([("LC_ALL", "C"), ("NO_COLOR", "1")]);
+    let output = watch(&mut command, MAX_BYTES, &mut || {}).map_err(|error| match error.kind() {
+        io::ErrorKind::NotFound => AttemptError::Client(format!(
+            "no {program} on this machine: install it, or set {} to the address of a mirror",
+            registry.argument()
+        )),
+        _ => error.into(),
+    })?;
     let said =
         String::from_utf8_lossy(&output.stdout).into_owned() + &String::from_utf8_lossy(&output.stderr);
     Ok((output.status, said))

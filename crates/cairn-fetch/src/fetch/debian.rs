@@ -9,12 +9,13 @@
 use super::hosts::Hosts;
 use super::{AttemptError, OnProgress, Progress};
 use crate::apt::{self, Archives};
+use crate::limits::{MAX_BYTES, NO_ANSWER, watch};
 use cairn_core::digest::Digest;
 use std::ffi::OsString;
 use std::fs;
 use std::io;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 use std::time::Duration;
 
 /// How a definition spells the base of a Debian archive.
@@ -177,20 +178,19 @@ fn is_unreachable(reason: &str) -> bool {
     ["Could not connect", "Unable to connect", "Could not resolve", "Temporary failure", "502", "504"]
         .iter()
         .any(|start| reason.starts_with(start))
+        || reason.contains(NO_ANSWER)
 }
 
 fn helper(url: &str, checksum: &Digest, part: &Path, progress: OnProgress<'_>) -> Result<(), AttemptError> {
-    let child = Command::new(apt::HELPER)
-        .arg("download-file")
-        .arg(url)
+    let mut apt = Command::new(apt::HELPER);
+    apt.args(["download-file", url])
         .arg(std::path::absolute(part)?)
-        .arg(format!("SHA256:{}", checksum.hex()))
-        .env("LC_ALL", "C")
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::piped())
-        .spawn()?;
-    let output = watch(child, part, progress)?;
+        .arg(format!("SHA256:{}", checksum.hex()));
+    let output = watch(apt.env("LC_ALL", "C"), MAX_BYTES, &mut || {
+        if let Ok(meta) = part.metadata() {
+            progress(Progress { bytes: meta.len(), total: None });
+        }
+    })?;
     if output.status.success() {
         return Ok(own(part)?);
     }
@@ -218,18 +218,6 @@ fn own(part: &Path) -> io::Result<()> {
     let copy = with(part, ".copy");
     fs::copy(part, &copy)?;
     fs::rename(copy, part)
-}
-
-/// Waits for apt and tells the growing file's size meanwhile. What apt prints on
-/// standard error is a few lines, far below a pipe's capacity.
-fn watch(mut child: Child, part: &Path, progress: OnProgress<'_>) -> io::Result<std::process::Output> {
-    while child.try_wait()?.is_none() {
-        if let Ok(meta) = part.metadata() {
-            progress(Progress { bytes: meta.len(), total: None });
-        }
-        std::thread::sleep(Duration::from_millis(50));
-    }
-    child.wait_with_output()
 }
 
 /// apt's own reason, without the address of the machine's mirror:

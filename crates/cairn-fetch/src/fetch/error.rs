@@ -66,7 +66,7 @@ pub enum AttemptError {
     /// `DEBIAN_MIRROR` or its like is not a base URL.
     #[error("{0} is `{1}`: expected http://HOST/PATH, or file:/PATH")]
     Mirror(&'static str, String),
-    /// More bytes than any source may have ([`super::http::MAX_BYTES`]).
+    /// More bytes than any source may have ([`crate::limits::MAX_BYTES`]).
     #[error("more than {0} bytes: refused")]
     TooLarge(u64),
     /// apt is not there, or would not download the file.

@@ -10,6 +10,7 @@ use super::hosts::{Hosts, MAX_DOWNLOADS};
 use super::proxy::{Proxies, Route};
 use super::public_address::{PrivateAddress, PublicResolver, refuse_private};
 use super::{AttemptError, Logins, OnProgress, Progress, retry_after};
+use crate::limits::{MAX_BYTES, SILENCE};
 use crate::snapshot;
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Write};
@@ -20,8 +21,6 @@ use ureq::http::{Response, Uri};
 use ureq::unversioned::resolver::DefaultResolver;
 use ureq::{Agent, Body, Timeout};
 
-/// The largest source, in bytes: 4 GiB. An endless answer ends here.
-pub const MAX_BYTES: u64 = 4 << 30;
 /// Attempts at one URL in a row that brought less than [`STEP`]. A silent one counts twice.
 const TRIES: u32 = 4;
 /// So many new bytes make a broken download a step forward instead of a failed try.
@@ -63,7 +62,7 @@ impl Default for Timeouts {
     fn default() -> Self {
         Timeouts {
             connect: Duration::from_secs(10),
-            silence: Duration::from_secs(30),
+            silence: SILENCE,
             pause: Duration::from_millis(500),
             asked: Duration::from_secs(60),
         }

@@ -14,7 +14,7 @@ use std::io::Read;
 use std::path::Path;
 
 /// The largest bundle, compressed or not.
-const MAX_BYTES: u64 = 512 << 20;
+pub const MAX_BYTES: u64 = 512 << 20;
 
 /// The bundle, from a published directory, its URL, or the URL of a registry that `cairn push` wrote to.
 /// `cached` is not downloaded again if a site still has it.

@@ -3,6 +3,8 @@
 use crate::program::Error;
 use crate::skopeo::{Skopeo, reason};
 use cairn_core::digest::Digest;
+use cairn_core::index::Descriptor;
+use cairn_core::json::Value;
 use cairn_core::store::{Store, TempDir};
 use cairn_core::tree::Name;
 use cairn_core::url::{is_url, split_scheme};
@@ -72,7 +74,8 @@ impl<'a> RegistryClient<'a> {
         let image = format!("{}@{manifest}", self.name);
         // skopeo rewrites the manifest and the config of an image in Docker's format, but not its layers.
         let options = ["--preserve-digests=false", "--dest-oci-accept-uncompressed-layers"];
-        with_retries(|| self.skopeo.pull(&options, &image, directory, "oci:.:image"))?;
+        let size = self.size(manifest)?;
+        with_retries(|| self.skopeo.pull(&options, (&image, size), directory, "oci:.:image"))?;
         let path = directory.join("blobs/sha256").join(config.hex());
         if path.exists() {
             return Ok(());
@@ -83,8 +86,21 @@ impl<'a> RegistryClient<'a> {
     fn pull(&self, store: &Store, manifest: &Digest, options: &[&str], to: &str) -> Result<TempDir, String> {
         let directory = store.tmp_dir().map_err(|error| error.to_string())?;
         let image = format!("{}@{manifest}", self.name);
-        with_retries(|| self.skopeo.pull(options, &image, directory.path(), to))?;
+        let size = self.size(manifest)?;
+        with_retries(|| self.skopeo.pull(options, (&image, size), directory.path(), to))?;
         Ok(directory)
+    }
+
+    /// The bytes of an image's layers and config, as its manifest declares them.
+    fn size(&self, manifest: &Digest) -> Result<u64, String> {
+        let document = self.manifest(&manifest.to_string())?;
+        if Digest::of(&document) != *manifest {
+            return Err(format!("expected {manifest}, got {}", Digest::of(&document)));
+        }
+        let document = Value::parse(&document).map_err(|error| error.to_string())?;
+        let layers = document.get("layers").and_then(Value::as_array).unwrap_or_default();
+        let parts = layers.iter().chain(document.get("config"));
+        Ok(parts.filter_map(|part| Descriptor::read(part).size()).fold(0, u64::saturating_add))
     }
 }
 

@@ -5,11 +5,12 @@
 use super::suites::{self, Suite};
 use super::{Query, field};
 use crate::apt;
+use crate::limits::{MAX_BYTES, watch};
 use cairn_core::date;
 use cairn_core::report::Report;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::Command;
 use std::time::UNIX_EPOCH;
 use std::{fs, io};
 
@@ -104,12 +105,12 @@ fn update(
     ];
     options.extend(places.iter().map(String::as_str));
     // A suite that fails must not hide the others, so the exit status says nothing.
-    let output = Command::new("apt-get")
-        .args(&options)
-        .args(["-opkgCacheFile::Generate=false", "update"])
-        .env("LC_ALL", "C")
-        .stdin(Stdio::null())
-        .output()?;
+    let mut update = Command::new("apt-get");
+    update.args(&options).args(["-opkgCacheFile::Generate=false", "update"]).env("LC_ALL", "C");
+    let mut output = watch(&mut update, MAX_BYTES, &mut || {})?;
+    if output.status.code().is_none() {
+        output.stderr.splice(..0, *b"E: ");
+    }
     let mut errors = errors(&String::from_utf8_lossy(&output.stdout));
     // An expired or altered Release file is reported only here.
     for error in String::from_utf8_lossy(&output.stderr).lines().filter_map(|line| line.strip_prefix("E: ")) {

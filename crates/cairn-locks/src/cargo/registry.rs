@@ -62,7 +62,7 @@ impl<'a> Other<'a> {
         let mut cargo = Command::new("cargo");
         cargo.current_dir("/").args(["info", "--quiet"]).args(self.options.as_ref().ok_or_else(untrusted)?);
         let _alone = self.running.lock();
-        program::run(cargo.args(["--", &format!("{}@{}", package.name, package.version)]))
+        program::online(cargo.args(["--", &format!("{}@{}", package.name, package.version)]))
             .map_err(|error| format!("{error} (if it is yanked, run cargo fetch first)"))?;
         Ok(cached().ok_or("cargo's download is not the file that the lock file names")?)
     }

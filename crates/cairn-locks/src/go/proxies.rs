@@ -58,7 +58,7 @@ impl Proxies {
         go.env("GOSUMDB", "off").env("GOMODCACHE", std::path::absolute(scratch.join("modules"))?);
         let _alone = self.running.lock();
         let field = |out: &[u8], key: &str| Some(Value::parse(out).ok()?.get(key)?.as_str()?.to_owned());
-        match program::run(&mut go) {
+        match program::online(&mut go) {
             Ok(out) => Ok(field(&out, key).ok_or("go did not download it")?.into()),
             Err(Error::Start { .. }) => {
                 Err("install go, or set GOPROXY to a proxy that has this module".into())

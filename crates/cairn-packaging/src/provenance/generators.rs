@@ -53,7 +53,7 @@ fn from_conda(packager: &Packager<'_>, specification: &str, checksum: &Digest) -
         &format!("conda-forge::{specification}"),
     ]);
     micromamba.arg("--prefix").arg(scratch.path().join("prefix"));
-    program::run(micromamba.env("CONDA_PKGS_DIRS", scratch.path().join("packages")))?;
+    program::online(micromamba.env("CONDA_PKGS_DIRS", scratch.path().join("packages")))?;
     // The layout of its cache differs between versions.
     let name = specification.replace('=', "-") + ".tar.bz2";
     let path = program::run(Command::new("find").arg(scratch.path()).args(["-name", &name]))?;

@@ -46,7 +46,7 @@ fn in_npm(packager: &Packager<'_>, subject: &Subject, entry: &Entry<'_>) -> Resu
     npm.args(["view", &format!("{}@{}", entry.name, entry.version), "dist.integrity"]);
     npm.args(packager.fetcher.registries.get(&Registry::Npm).map(|base| format!("--registry={base}")));
     // The tree's own .npmrc must not choose the registry.
-    let answer = program::run(npm.current_dir("/"))?;
+    let answer = program::online(npm.current_dir("/"))?;
     let hash =
         answer.trim_ascii().strip_prefix(b"sha512-").and_then(|hash| BASE64_STANDARD.decode(hash).ok());
     let file = packager.download(&subject.url.to_string(), &[], &subject.checksum)?;
