@@ -4,7 +4,8 @@
 //! the location only a hint, so a source is looked for in this order:
 //!
 //! 1. the user's directories (`CAIRN_SOURCES`, colon-separated): a file named by the hash or
-//!    by the last part of the location; if the directory is an address, by the hash;
+//!    by the last part of the location; if the directory is an address, or `registry+` and the
+//!    address of a registry that `cairn push --sources` wrote to, by the hash;
 //! 2. the location itself: an `http(s)` URL, or `${DEBIAN_MIRROR}/pool/…`, which the
 //!    machine's own apt resolves ([`debian`]), or that of another registry ([`clients`]);
 //! 3. the table `mirrors.tsv` ([`mirrors`]): more locations for the same hash, then published
@@ -33,11 +34,13 @@ mod retry_after;
 #[cfg(feature = "https")]
 mod roots;
 
+use crate::limits::MAX_BYTES;
+use crate::skopeo::{self, PREFIX, SOURCES, Skopeo};
 use crate::snapshot;
 use cairn_core::digest::{self, Digest};
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::report::Report;
-use cairn_core::url::is_http;
+use cairn_core::url::{is_http, split_scheme};
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io;
@@ -186,11 +189,14 @@ impl Fetcher {
 
     /// Every place that may have a source, in order, each once.
     fn places(&self, location: &str, more: &[&str], checksum: &Digest) -> Vec<Location> {
-        let by_hash = |base: &str| format!("{}/{}", base.trim_end_matches('/'), checksum.hex());
+        let by_hash = |base: &str| match base.trim_end_matches('/') {
+            base if base.starts_with(PREFIX) => Location::Pushed(base.to_lowercase()),
+            base => Location::parse(&format!("{base}/{}", checksum.hex()), Named::ByUser),
+        };
         let mut places = Vec::new();
         for directory in &self.directories {
-            match directory.to_str().filter(|directory| is_http(directory)) {
-                Some(base) => places.push(Location::Http(by_hash(base), Named::ByUser)),
+            match directory.to_str().filter(|directory| is_http(directory.trim_start_matches(PREFIX))) {
+                Some(base) => places.push(by_hash(base)),
                 None => places.extend(files_in(directory, location, checksum)),
             }
         }
@@ -200,9 +206,7 @@ impl Fetcher {
         let pool = std::iter::once(location).chain(more).find_map(debian::pool_path);
         let kept = self.mirrors.debian.iter().zip(pool.into_iter().cycle());
         places.extend(kept.map(|(base, path)| Location::parse(&debian::address(base, path), Named::ByUser)));
-        places.extend(
-            self.mirrors.directories.iter().map(|base| Location::parse(&by_hash(base), Named::ByUser)),
-        );
+        places.extend(self.mirrors.directories.iter().map(|base| by_hash(base)));
         places.sort_by_key(|place| (place.is_last_resort(), place.is_snapshot()));
         let mut seen = Vec::new();
         places.retain(|place| {
@@ -253,6 +257,7 @@ impl Fetcher {
             Location::Registry(registry, path) => {
                 self.registry(*registry, path, Some(checksum), part, progress)
             }
+            Location::Pushed(address) => pull_source(address, checksum, part),
             Location::Unknown(_) => Err(AttemptError::UnknownScheme),
         }
     }
@@ -308,6 +313,8 @@ enum Location {
     Debian(String),
     /// A path below another registry's base.
     Registry(Registry, String),
+    /// `registry+URL`: where `cairn push --sources` has put the sources.
+    Pushed(String),
     Unknown(String),
 }
 
@@ -346,7 +353,7 @@ impl std::fmt::Display for Location {
             Location::Http(url, _) => f.write_str(url),
             Location::Debian(path) => f.write_str(&debian::address(debian::VARIABLE, path)),
             Location::Registry(registry, path) => write!(f, "{registry}/{path}"),
-            Location::Unknown(text) => f.write_str(text),
+            Location::Pushed(text) | Location::Unknown(text) => f.write_str(text),
         }
     }
 }
@@ -362,6 +369,18 @@ pub(crate) fn limited(
     let mut client = http::Client::default();
     client.limit = limit;
     client.download(url, Named::ByUser, part, progress)
+}
+
+fn pull_source(address: &str, checksum: &Digest, part: &Path) -> Result<(), AttemptError> {
+    let (scheme, place) = split_scheme(address.trim_start_matches(PREFIX));
+    let (image, directory) = (format!("{place}/{SOURCES}:{}", checksum.hex()), part.with_extension("pull"));
+    fs::create_dir_all(&directory)?;
+    let result = Skopeo { https: scheme != Some("http") }
+        .pull(&[], (&image, MAX_BYTES), &directory, "dir:.")
+        .map_err(|error| AttemptError::Client(skopeo::reason(&error)))
+        .and_then(|()| Ok(fs::rename(directory.join(checksum.hex()), part)?));
+    fs::remove_dir_all(directory)?;
+    result
 }
 
 /// A mirror on S3 reads `+` in a path as a blank, so apt escapes it. A query stays as it is.

@@ -16,7 +16,6 @@ pub mod index;
 pub mod limits;
 pub mod program;
 pub mod settings;
-#[cfg(feature = "images")]
 pub mod skopeo;
 pub mod snapshot;
 pub mod sources;

@@ -1,6 +1,6 @@
 //! Running skopeo, which keeps digests and knows every kind of registry login.
 
-use crate::limits::{self, NO_ANSWER};
+use crate::limits::{self, MAX_BYTES, NO_ANSWER};
 use crate::program::{self, Error};
 use cairn_core::image::MAX_DOCUMENT;
 use std::collections::BTreeMap;
@@ -14,13 +14,20 @@ pub struct Skopeo {
     pub https: bool,
 }
 
+/// In front of the URL of a registry or a repository, this tells it from a web server's.
+pub const PREFIX: &str = "registry+";
+
+/// The repository in which `cairn push --sources` tags each source with its hash.
+pub const SOURCES: &str = "sources";
+
 const COPY: [&str; 3] = ["copy", "--quiet", "--preserve-digests"];
 
 /// Room for what skopeo writes beside an image: requests, and its cache of where blobs are.
 const OVERHEAD: u64 = 16 << 20;
 
 /// How skopeo says that a tag or a repository does not exist.
-const ABSENT: [&str; 4] = ["manifest unknown", "name unknown", "not found", "statuscode: 404"];
+const ABSENT: [&str; 6] =
+    ["manifest unknown", "name unknown", "not known", "not found", "statuscode: 404", "registry 404"];
 
 impl Skopeo {
     /// The manifest or index of an image.
@@ -31,6 +38,17 @@ impl Skopeo {
     /// The configuration of an image.
     pub fn config(self, image: &str) -> Result<Vec<u8>, Error> {
         self.ask(&["inspect", "--config", "--raw"], image)
+    }
+
+    /// The JSON that lists a repository's tags.
+    pub fn tags(self, repository: &str) -> Result<Vec<u8>, Error> {
+        self.ask(&["list-tags"], repository)
+    }
+
+    /// Gives an image another name in the same registry.
+    pub fn copy(self, from: &str, to: &str) -> Result<(), Error> {
+        let mut skopeo = self.command(&COPY, &["--src-tls-verify=false", "--dest-tls-verify=false"]);
+        run(skopeo.arg("--remove-signatures").args([remote(from), remote(to)]), to, MAX_BYTES).map(drop)
     }
 
     /// Copies an image of at most `size` bytes to `destination`, which is in skopeo's notation and relative to
@@ -95,7 +113,8 @@ pub fn reason(error: &Error) -> String {
 /// Whether skopeo's [`reason`] is that the registry lacks the image.
 pub fn is_absent(reason: &str) -> bool {
     let reason = reason.to_lowercase();
-    reason.contains("reading manifest") && ABSENT.iter().any(|words| reason.contains(words))
+    let is_answer = reason.contains("reading manifest") || reason.contains("fetching tags list");
+    is_answer && ABSENT.iter().any(|words| reason.contains(words))
 }
 
 /// The message in a line of skopeo's log: `time="…" level=fatal msg="…"`.

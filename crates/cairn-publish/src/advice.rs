@@ -39,7 +39,7 @@ impl Advice {
             let show = |line: &String| format!("{file}: {}", visible_line(line));
             lines.extend(entries.iter().filter(is_entry).map(show));
         }
-        Ok(Advice { lines, shown: receipt::path(store, root, Route::Publish).with_extension("advice") })
+        Ok(Advice { lines, shown: receipt::path(store, root, Route::Publish, 0).with_extension("advice") })
     }
 
     /// The lines that the last run on this machine did not have.

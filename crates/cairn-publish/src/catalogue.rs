@@ -40,6 +40,8 @@ pub struct Team {
     /// Where visitors get a release of cairn, and where they read how to run the images.
     pub download: Option<String>,
     pub manual: Option<String>,
+    /// Sites and registries beside the policy's, which `cairn status` watches.
+    pub mirrors: Vec<String>,
     /// By package: the line that starts it, in which `{image}` stands for its pinned name.
     pub usage: BTreeMap<String, String>,
     /// By package: more words that the search finds it by.

@@ -30,11 +30,6 @@ impl Holdings {
         self.tags.get("latest")?.values().next().copied()
     }
 
-    /// Whether one of its tags has several platforms.
-    pub fn has_index(&self) -> bool {
-        self.tags.values().any(|images| images.len() > 1)
-    }
-
     pub fn tags_of(&self, image: Digest) -> Vec<String> {
         self.tags
             .iter()

@@ -42,6 +42,7 @@ pub mod push;
 pub mod receipt;
 mod referrer;
 mod registry;
+pub mod release;
 pub mod repository;
 pub mod tags;
 

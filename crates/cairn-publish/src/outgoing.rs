@@ -1,9 +1,9 @@
 //! What may leave this machine: images that are here, are the recorded ones, and pass the gate.
 
+use crate::release::Target;
 use cairn_build::Engine;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::layout;
 use cairn_core::tree::Name;
 use cairn_trust::gate::{Accept, Gate, NO_SIGNERS, Permit};
 use cairn_workspace::{BuildOptions, Workspace};
@@ -19,12 +19,22 @@ impl Outgoing<'_> {
         &self.record
     }
 
-    /// The version's tag, and `latest`.
-    pub fn tags(&self) -> Vec<String> {
-        let mut tags = vec![layout::tag(&self.record.version), "latest".to_owned()];
-        tags.dedup();
-        tags
+    pub fn target(&self) -> Target {
+        target(&self.permit)
     }
+}
+
+fn target(permit: &Permit<'_>) -> Target {
+    let subject = permit.subject();
+    Target::new(&subject.name, subject.platform, permit.image(), &subject.version)
+}
+
+/// The recorded images of both platforms that nobody objects to, wherever they are.
+pub fn unvouched_targets(gate: &Gate) -> Vec<Target> {
+    let permits = gate
+        .platforms()
+        .flat_map(|side| side.recorded().keys().filter_map(|name| side.permit(name, Accept::Unvouched).ok()));
+    permits.map(|permit| target(&permit)).collect()
 }
 
 /// The packages that were asked for, sorted by what becomes of them.

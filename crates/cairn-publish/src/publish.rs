@@ -10,9 +10,10 @@ use crate::blobs::{Blobs, Stored};
 use crate::catalogue::{self, Entry, Release, Site, Version};
 use crate::directory::{Directory, Error, blob_path};
 use crate::evidence;
-use crate::inventory::{self, Holdings};
+use crate::inventory::{self, Holdings, Inventory};
 use crate::metadata::{self, Metadata};
 use crate::outgoing::Outgoing;
+use crate::release::{self, Target};
 use crate::repository::Repository;
 use crate::{contents, referrer, registry};
 use cairn_core::digest::Digest;
@@ -32,6 +33,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// What to publish, and from where.
+#[derive(Clone)]
 pub struct Publication<'a> {
     /// The directory with `packages/`.
     pub root: &'a Path,
@@ -57,11 +59,8 @@ pub struct Publication<'a> {
 pub struct Summary {
     /// The name that images are pulled under; empty if nobody has said it.
     pub repository: String,
-    /// Whether `latest` is the trusted image of every package that has one.
+    /// Whether it has the trusted image of every package that has one.
     pub is_complete: bool,
-    /// Whether some tag has several platforms, and whether none had before this run.
-    pub has_indexes: bool,
-    pub has_first_index: bool,
     pub images: usize,
     /// Their compressed bytes.
     pub packed: u64,
@@ -76,12 +75,31 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     let failed = || doing::<Error>(format!("publish to {}", dir.display()));
     let directory = Directory::open(dir).map_err(failed())?;
     // Another run may have written to it before this one got the lock.
-    destination::check_unchanged(&evidence::published(dir), request.gate)?;
+    let published = evidence::published(dir);
+    destination::check_unchanged(&published, request.gate)?;
     let mut state = State::read(&directory);
+    let signed = || Repository::signed(&request.gate.judge().ok()?.trust.policy);
+    state.repository = request.repository.clone().or(state.repository).or_else(signed);
+    let mut inventory = inventory::read(&directory, &directory.sweep().map_err(failed())?, &state.prefix());
+    for one in request.outgoing {
+        inventory.entry(one.record.name.clone()).or_default().images.insert(one.permit.image());
+    }
+    let has = |name: &Name, image| inventory.get(name).is_some_and(|held| held.images.contains(&image));
+    let mut lacking = release::replacements(&published, request.gate);
+    lacking.retain(|(new, old)| request.has_layers && has(&new.name, *old) && !has(&new.name, new.image));
+    let lacking = Vec::from_iter(lacking.into_iter().map(|(new, _)| new));
+    let held = release::hold(&published, request.gate, &lacking, request.report);
+    let gate = request.gate;
+    let mut trusted = gate.recorded().iter().filter(|(name, _)| gate.verdict(name).is_trusted());
+    let is_complete = trusted.all(|(name, image)| has(name, *image));
+    let mut targets = Vec::new();
+    if held.is_none() {
+        targets.extend(release::targets(gate).into_iter().filter(|one| has(&one.name, one.image)));
+        targets.extend(request.outgoing.iter().map(Outgoing::target));
+    }
+    let request = &Publication { gate: held.as_ref().unwrap_or(gate), ..request.clone() };
     state.advance(request.gate)?;
     let judge = request.gate.judge().ok();
-    state.repository =
-        request.repository.clone().or(state.repository).or_else(|| Repository::signed(&judge?.trust.policy));
     let manifests = |_: &Name, image: Digest| {
         let stored = request.store.read_blob_small(&image, MAX_DOCUMENT as u64).ok();
         stored.or_else(|| std::fs::read(directory.path(&blob_path(&image))).ok())
@@ -99,6 +117,7 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         site,
         evidence,
         versions: Vec::new(),
+        moved: move_tags(&mut inventory, targets),
         blobs: Blobs {
             directory: &directory,
             store: request.store,
@@ -109,9 +128,23 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         index: Vec::new(),
         entries: Vec::new(),
         scanned: Vec::new(),
-        summary: Summary { repository: state.place(), ..Summary::default() },
+        summary: Summary { repository: state.place(), is_complete, ..Summary::default() },
     };
-    run.all(&state, &site::commit_time(request.root)).map_err(failed())
+    run.all(inventory, &state, &site::commit_time(request.root)).map_err(failed())
+}
+
+/// Returns the images that have gained a tag.
+fn move_tags(inventory: &mut Inventory, targets: Vec<Target>) -> BTreeSet<Digest> {
+    let mut moved = BTreeSet::new();
+    for Target { name, platform, image, tags } in targets {
+        let holdings = inventory.entry(name).or_default();
+        for tag in tags {
+            if holdings.tags.entry(tag).or_default().insert(platform, image) != Some(image) {
+                moved.insert(image);
+            }
+        }
+    }
+    moved
 }
 
 /// One run, and what it collects for the files that list everything.
@@ -122,6 +155,8 @@ struct Run<'a> {
     evidence: Option<evidence::Update>,
     /// Of the package that is being written.
     versions: Vec<Version>,
+    /// The images that gain a tag in this run.
+    moved: BTreeSet<Digest>,
     blobs: Blobs<'a>,
     index: Vec<Descriptor>,
     entries: Vec<Entry>,
@@ -130,11 +165,8 @@ struct Run<'a> {
 }
 
 impl Run<'_> {
-    fn all(mut self, state: &State, day: &str) -> Result<Summary, Error> {
-        let (directory, request) = (self.directory, self.request);
-        let prefix = state.repository.as_ref().map(Repository::prefix).unwrap_or_default();
-        let mut inventory = inventory::read(directory, &directory.sweep()?, &prefix);
-        let had_indexes = inventory.values().any(Holdings::has_index);
+    fn all(mut self, mut inventory: Inventory, state: &State, day: &str) -> Result<Summary, Error> {
+        let (directory, request, prefix) = (self.directory, self.request, state.prefix());
         state.write(directory)?;
         // Votes are taken back first, so that no later failure leaves them in place.
         for (name, holdings) in &inventory {
@@ -145,16 +177,7 @@ impl Run<'_> {
         }
         let outgoing: BTreeMap<&Name, &Outgoing<'_>> =
             request.outgoing.iter().map(|one| (&one.record.name, one)).collect();
-        for (name, one) in &outgoing {
-            let holdings = inventory.entry((*name).clone()).or_default();
-            holdings.images.insert(one.permit.image());
-            one.tags()
-                .into_iter()
-                .for_each(|tag| holdings.set(tag, request.gate.platform(), one.permit.image()));
-        }
-        self.summary.has_indexes = inventory.values().any(Holdings::has_index);
-        self.summary.has_first_index = self.summary.has_indexes && !had_indexes;
-        let total = inventory.len();
+        let (total, mut images) = (inventory.len(), Vec::new());
         for (done, (name, holdings)) in inventory.iter_mut().enumerate() {
             let new = outgoing.get(name).copied();
             if new.is_some() || request.check_all {
@@ -163,16 +186,15 @@ impl Run<'_> {
             if new.is_some() || holdings.paths.is_empty() {
                 holdings.paths.insert(format!("{prefix}{name}"));
             }
-            self.package(name, holdings, new)?;
+            images.push(self.package(name, holdings, new)?);
         }
         directory.sync()?;
-        // The evidence names images, so it follows them.
+        // The evidence names images, so it follows them. It vouches for the new tags, so they follow it.
         self.evidence.iter().try_for_each(|evidence| evidence.write(directory))?;
-        let mut trusted =
-            request.gate.recorded().iter().filter(|(name, _)| request.gate.verdict(name).is_trusted());
-        self.summary.is_complete = trusted.all(|(name, image)| {
-            inventory.get(name).is_some_and(|held| held.tags_of(*image).iter().any(|tag| tag == "latest"))
-        });
+        directory.sync()?;
+        for ((name, holdings), whole) in inventory.iter().zip(&images) {
+            self.tags(name, holdings, whole)?;
+        }
         advisories::write(directory, &self.site.repository, day, &self.scanned)?;
         self.site.has_vex = directory.path("vex.json").exists();
         catalogue::write(directory, &self.site, &self.entries)?;
@@ -200,7 +222,13 @@ impl Run<'_> {
         Ok(())
     }
 
-    fn package(&mut self, name: &Name, holdings: &Holdings, new: Option<&Outgoing<'_>>) -> Result<(), Error> {
+    /// Writes a package's images, and returns those that are whole.
+    fn package(
+        &mut self,
+        name: &Name,
+        holdings: &Holdings,
+        new: Option<&Outgoing<'_>>,
+    ) -> Result<BTreeMap<Digest, Stored>, Error> {
         let thorough = self.request.check_all || new.is_some();
         let mut whole = BTreeMap::new();
         for image in &holdings.images {
@@ -219,12 +247,6 @@ impl Run<'_> {
                 stored => self.image(name, holdings, whole.entry(*image).or_insert(stored?), new)?,
             }
         }
-        for (tag, images) in &holdings.tags {
-            // A tag with a damaged image stays as it is.
-            if let Some(images) = images.values().map(|image| whole.get(image)).collect::<Option<Vec<_>>>() {
-                self.index.extend(registry::tag(self.directory, name, &holdings.paths, tag, &images)?);
-            }
-        }
         let versions = std::mem::take(&mut self.versions);
         if let Some(entry) = self.entries.last_mut().filter(|entry| entry.name == *name) {
             let is_current =
@@ -236,6 +258,21 @@ impl Run<'_> {
                 _ => Some(Digest::of(&registry::index_of(&images))),
             };
             entry.versions = versions;
+        }
+        Ok(whole)
+    }
+
+    fn tags(
+        &mut self,
+        name: &Name,
+        holdings: &Holdings,
+        whole: &BTreeMap<Digest, Stored>,
+    ) -> Result<(), Error> {
+        for (tag, images) in &holdings.tags {
+            // A tag with a damaged image stays as it is.
+            if let Some(images) = images.values().map(|image| whole.get(image)).collect::<Option<Vec<_>>>() {
+                self.index.extend(registry::tag(self.directory, name, &holdings.paths, tag, &images)?);
+            }
         }
         holdings
             .paths
@@ -316,7 +353,8 @@ impl Run<'_> {
     ) -> Result<Metadata, Error> {
         let (request, image) = (self.request, stored.image.manifest);
         let kept = Metadata::read(self.directory, name, &image);
-        let read_layers = kept.is_none() || new.is_some() || request.check_all && request.has_layers;
+        let is_stale = request.check_all || self.moved.contains(&image);
+        let read_layers = kept.is_none() || new.is_some() || is_stale && request.has_layers;
         let mut metadata = kept.unwrap_or_default();
         if read_layers {
             let contents = contents::read(&stored.image, |layer| self.blobs.layer(layer))?;

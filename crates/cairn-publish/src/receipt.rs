@@ -1,4 +1,4 @@
-//! Where this machine last published or pushed a tree, so that `cairn status` can tell when it is time again.
+//! Where this machine has published or pushed a tree, so that `cairn status` can tell when it is time again.
 //!
 //! ```text
 //! EVIDENCE AMD64 ARM64    a hash of the verdicts that went out, and each platform's images, joined by commas
@@ -7,7 +7,7 @@
 
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
+use cairn_core::failure::{Result, doing};
 use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::text::quote;
@@ -15,6 +15,9 @@ use cairn_core::tree::Name;
 use cairn_trust::gate::Gate;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
+
+/// For each route. A further place takes over the last receipt.
+const MAX_PLACES: usize = 32;
 
 /// The command that sent images out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,31 +34,34 @@ pub struct Receipt {
     evidence: String,
     /// By platform.
     images: [String; 2],
+    file: PathBuf,
 }
 
 impl Receipt {
-    /// The last one for each route.
-    pub fn all(store: &Store, root: &Path) -> Vec<Receipt> {
-        let routes = [Route::Publish, Route::Push, Route::PushFlat];
-        routes.into_iter().filter_map(|route| Receipt::read(store, root, route)).collect()
+    /// Of a place that this machine has never sent anything to.
+    pub fn blank(route: Route, place: String) -> Receipt {
+        Receipt { route, place, evidence: String::new(), images: Default::default(), file: PathBuf::new() }
     }
 
-    fn read(store: &Store, root: &Path, route: Route) -> Option<Receipt> {
-        let text = std::fs::read_to_string(path(store, root, route)).ok()?;
+    /// One for each place.
+    pub fn all(store: &Store, root: &Path) -> Vec<Receipt> {
+        let read = |route| {
+            let files = (0..MAX_PLACES).map(move |number| path(store, root, route, number));
+            files.filter_map(move |file| Receipt::read(route, file))
+        };
+        [Route::Publish, Route::Push, Route::PushFlat].into_iter().flat_map(read).collect()
+    }
+
+    fn read(route: Route, file: PathBuf) -> Option<Receipt> {
+        let text = std::fs::read_to_string(&file).ok()?;
         let (hashes, place) = text.split_once('\n')?;
         let [evidence, amd64, arm64] =
             [0, 1, 2].map(|at| hashes.split(' ').nth(at).unwrap_or_default().to_owned());
-        Some(Receipt { route, place: place.to_owned(), evidence, images: [amd64, arm64] })
+        Some(Receipt { route, place: place.to_owned(), evidence, images: [amd64, arm64], file })
     }
 
-    /// After `publish`. Unless `is_complete`, the directory still lacks a trusted image of the gate's platform.
-    pub fn write(store: &Store, root: &Path, gate: &Gate, directory: &Path, is_complete: bool) -> Result<()> {
-        let directory = directory.canonicalize().unwrap_or_else(|_| directory.to_owned());
-        Receipt::write_for(Route::Publish, store, root, gate, &directory.display().to_string(), is_complete)
-    }
-
-    /// The same for any route.
-    pub fn write_for(
+    /// Unless `is_complete`, the place still lacks a trusted image of the gate's platform.
+    pub fn write(
         route: Route,
         store: &Store,
         root: &Path,
@@ -63,13 +69,19 @@ impl Receipt {
         place: &str,
         is_complete: bool,
     ) -> Result<()> {
-        let earlier = Receipt::read(store, root, route).filter(|earlier| earlier.place == place);
-        let mut sent = earlier.map(|earlier| earlier.images).unwrap_or_default();
+        let mut known = Receipt::all(store, root);
+        // A directory that is gone has been given up for this one.
+        for old in known.iter().filter(|old| old.route == Route::Publish && !Path::new(&old.place).exists()) {
+            std::fs::remove_file(&old.file).map_err(doing("write to the store"))?;
+        }
+        known.retain(|old| old.route == route && old.place == place);
+        let free = (0..MAX_PLACES - 1).find(|number| !path(store, root, route, *number).exists());
+        let (file, mut sent) = match known.pop() {
+            Some(earlier) => (earlier.file, earlier.images),
+            None => (path(store, root, route, free.unwrap_or(MAX_PLACES - 1)), Default::default()),
+        };
         sent[gate.platform() as usize] = if is_complete { images(gate) } else { String::new() };
-        write_whole(
-            &path(store, root, route),
-            format!("{} {}\n{place}", evidence(gate), sent.join(" ")).as_bytes(),
-        )
+        write_whole(&file, format!("{} {}\n{place}", evidence(gate), sent.join(" ")).as_bytes())
     }
 
     /// The platforms for which another run would tell clients something. Any run carries all the verdicts.
@@ -98,13 +110,14 @@ impl Receipt {
     }
 }
 
-pub(crate) fn path(store: &Store, root: &Path, route: Route) -> PathBuf {
+pub(crate) fn path(store: &Store, root: &Path, route: Route, number: usize) -> PathBuf {
     let ending = match route {
         Route::Publish => "",
         Route::Push => ".push",
         Route::PushFlat => ".flat",
     };
-    store.home().join("published").join(Digest::of(root.as_os_str().as_bytes()).hex() + ending)
+    let number = if number == 0 { String::new() } else { format!(".{number}") };
+    store.home().join("published").join(Digest::of(root.as_os_str().as_bytes()).hex() + ending + &number)
 }
 
 /// The images that a run for the gate's platform sends.

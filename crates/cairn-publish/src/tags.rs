@@ -1,22 +1,22 @@
 //! Whether the tags of a site serve the images that were released.
 
 use crate::publish::state::{self, State};
-use crate::repository::Repository;
+use crate::push::REQUESTS_AT_ONCE;
+use crate::receipt::Route;
+use crate::release::{self, Target};
 use cairn_core::digest::Digest;
 use cairn_core::index::Index;
+use cairn_core::parallel;
 use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use cairn_core::url::is_url;
-use cairn_core::{layout, parallel};
 use cairn_fetch::image::document;
 use cairn_fetch::image::registry::{PREFIX, RegistryClient};
 use cairn_trust::gate::Gate;
 use cairn_trust::index::{self, Images};
 use cairn_trust::statement::Snapshot;
 use std::collections::{BTreeMap, BTreeSet};
-
-const REQUESTS_AT_ONCE: usize = 8;
 
 /// What the tags of one package must serve.
 pub struct Expected {
@@ -47,13 +47,9 @@ pub struct BadTag {
 /// The tags of the images in a site's snapshot that `gate` accepts. Pallets come first.
 pub fn expected(gate: &Gate, snapshot: &Snapshot) -> Vec<Expected> {
     let mut packages: BTreeMap<Name, BTreeMap<String, Images>> = BTreeMap::new();
-    for entry in &snapshot.entries {
-        let (Ok(name), Ok(platform)) = (entry.name.parse(), entry.platform.parse()) else { continue };
-        if gate.on(platform).verdict_on(&name, entry.image).status().keeps_votes() {
-            let tags = packages.entry(name).or_default();
-            for tag in [layout::tag(&entry.version), "latest".to_owned()] {
-                tags.entry(tag).or_default().insert(platform, entry.image);
-            }
+    for Target { name, platform, image, tags } in release::targets_of(gate, snapshot) {
+        for tag in tags {
+            packages.entry(name.clone()).or_default().entry(tag).or_default().insert(platform, image);
         }
     }
     let describe = |(name, tags)| Expected { releases: gate.releases(&name), name, tags };
@@ -69,6 +65,20 @@ pub fn check(store: &Store, place: &str, packages: &[Expected]) -> Vec<BadTag> {
     parallel::map(packages, REQUESTS_AT_ONCE, check).into_iter().flatten().collect()
 }
 
+/// The command that wrote to `place`, judging by a package that it serves.
+pub fn route(store: &Store, place: &str, package: Option<&Name>) -> Route {
+    let has_flat = |name: &Name| pushed(place, &name.flat(), "latest").is_some();
+    match Server::at(store, place) {
+        Server::Directory { .. } => Route::Publish,
+        Server::Registry(_) if package.is_some_and(has_flat) => Route::PushFlat,
+        Server::Registry(_) => Route::Push,
+    }
+}
+
+fn pushed(url: &str, path: &str, tag: &str) -> Option<Vec<u8>> {
+    RegistryClient::at(&format!("{PREFIX}{url}/{path}"))?.manifest(tag).ok()
+}
+
 enum Server<'a> {
     Directory { store: &'a Store, place: &'a str, prefix: String },
     Registry(&'a str),
@@ -81,7 +91,7 @@ impl<'a> Server<'a> {
         if is_url(place) && !state.starts_with(b"{") {
             return Server::Registry(place);
         }
-        let prefix = State::parse(&state).repository.as_ref().map(Repository::prefix).unwrap_or_default();
+        let prefix = State::parse(&state).prefix();
         Server::Directory { store, place, prefix }
     }
 
@@ -90,9 +100,9 @@ impl<'a> Server<'a> {
             Server::Directory { store, place, prefix } => {
                 document(store, place, &format!("v2/{prefix}{name}/manifests/{tag}")).ok()
             }
-            Server::Registry(url) => [name.to_string(), name.flat()]
-                .iter()
-                .find_map(|path| RegistryClient::at(&format!("{PREFIX}{url}/{path}"))?.manifest(tag).ok()),
+            Server::Registry(url) => {
+                [name.to_string(), name.flat()].iter().find_map(|path| pushed(url, path, tag))
+            }
         }
     }
 }

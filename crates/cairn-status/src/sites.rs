@@ -12,15 +12,16 @@ use cairn_core::platform::Platform;
 use cairn_core::reference::url;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
+use cairn_core::url::is_url;
 use cairn_fetch::image::evidence;
-use cairn_publish::publish;
 use cairn_publish::receipt::{self, Receipt, Route};
+use cairn_publish::{publish, tags};
 use cairn_trust::bundle::Bundle;
+use cairn_trust::collect;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::statement::Snapshot;
 use cairn_trust::subject::Subject;
-use cairn_trust::{collect, destination};
 use cairn_workspace::Workspace;
 use cairn_workspace::trust::SiteOptions;
 use std::collections::BTreeSet;
@@ -89,11 +90,11 @@ impl Sites {
                 first => first,
             });
         }
-        // Whether a push has to wait depends on what the registry holds.
-        for receipt in receipts.iter().filter(|receipt| receipt.route != Route::Publish) {
-            let place = url(&receipt.place);
-            let is_read = sites.iter().any(|site| site.place == place);
-            if !options.offline && !is_read && !destination::unserved(gate).is_empty() {
+        // Whether a push has to wait, and whether it has bad news to carry, depends on what the registry holds.
+        let pushed = receipts.iter().filter(|one| one.route != Route::Publish).map(|one| one.place.clone());
+        let mirrors = publish::team(workspace.root()?, gate).map(|team| team.mirrors).unwrap_or_default();
+        for place in pushed.chain(mirrors).map(|place| url(&place)) {
+            if !options.offline && !sites.iter().any(|site| site.place == place) {
                 sites.push(read(place, false));
             }
         }
@@ -141,6 +142,24 @@ impl Sites {
         Ok(findings)
     }
 
+    /// The registries that need a push, and that only other machines have pushed to. Anybody with a login can do it.
+    fn unknown_registries(
+        &self,
+        store: &Store,
+        gate: &Gate,
+        findings: &[(&String, Finding)],
+    ) -> Vec<Receipt> {
+        let is_known = |place: &String| self.receipts.iter().any(|one| url(&one.place) == *place);
+        let due = findings.iter().filter(|(place, finding)| {
+            matches!(finding, Finding::Stale(_) | Finding::Behind) && is_url(place) && !is_known(place)
+        });
+        let receipts = due.map(|(place, _)| {
+            let route = tags::route(store, place, gate.recorded().keys().next_back());
+            Receipt::blank(route, place.trim_start_matches("https://").to_owned())
+        });
+        receipts.filter(|receipt| receipt.route != Route::Publish).collect()
+    }
+
     /// Adds a task or a note for each site that differs from the clone. Returns this machine's commands.
     pub fn compare(
         &self,
@@ -150,10 +169,18 @@ impl Sites {
     ) -> Result<Vec<String>> {
         let findings = self.findings(workspace, gate)?;
         let (mut commands, mut obstacles) = (Vec::new(), BTreeSet::new());
-        for receipt in &self.receipts {
-            let own =
-                findings.iter().find(|(place, _)| [&receipt.place, &url(&receipt.place)].contains(place));
-            for platform in platforms_to_send(gate, receipt, own.map(|(_, finding)| finding)) {
+        let unknown = self.unknown_registries(workspace.store()?, gate, &findings);
+        for receipt in self.receipts.iter().chain(&unknown) {
+            let is_it = |place: &String| [&receipt.place, &url(&receipt.place)].contains(&place);
+            let own = findings.iter().find(|(place, _)| is_it(place)).map(|(_, finding)| finding);
+            let platforms = platforms_to_send(gate, receipt, own);
+            let site = self.sites.iter().find(|site| is_it(&site.place));
+            if !platforms.is_empty() && site.is_some_and(|site| site.needs_signatures_now(gate)) {
+                // Signatures need no build. What is left shows in the next status.
+                commands.insert(0, cairn(gate.platform(), &receipt.arguments()));
+                continue;
+            }
+            for platform in platforms {
                 if let Some(why) = obstacle(workspace, gate, receipt, platform)? {
                     obstacles.insert(format!(
                         "an update of {} from elsewhere, or a repair: {why}",
@@ -168,11 +195,11 @@ impl Sites {
             }
         }
         let how = match self.receipts.first() {
-            None => " (by whoever runs cairn publish or cairn push)".to_owned(),
+            None if commands.is_empty() => " (by whoever runs cairn publish or cairn push)".to_owned(),
             Some(receipt) if commands.is_empty() && obstacles.is_empty() => {
                 format!(" (copy {} there)", receipt.place)
             }
-            Some(_) => String::new(),
+            _ => String::new(),
         };
         let (tasks, notes) = (&mut overview.agenda.tasks, &mut overview.notes);
         tasks.extend(obstacles.into_iter().map(|text| Task::new(Duty::Publish, text)));

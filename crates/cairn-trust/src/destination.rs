@@ -136,6 +136,25 @@ pub fn only_urgent_news(published: &Evidence, gate: &Gate) -> Option<Gate> {
     })
 }
 
+/// The current images that the destination's users trust.
+pub fn trusted_images(published: &Evidence, gate: &Gate) -> BTreeMap<(Name, Platform), Digest> {
+    let theirs = gate.judge().ok().and_then(|judge| open(published, judge)).map(Gate::preview);
+    let mut images = BTreeMap::new();
+    for side in theirs.iter().flat_map(Gate::platforms) {
+        let trusted = side.recorded().iter().filter(|(name, _)| side.verdict(name).is_trusted());
+        images.extend(trusted.map(|(name, image)| ((name.clone(), side.platform()), *image)));
+    }
+    images
+}
+
+/// The gate that adds the tree's signatures to the destination's own root and snapshots. Returns `None` if that
+/// would leave its users without a renewal or some bad news.
+pub fn without_release(published: &Evidence, gate: &Gate) -> Option<Gate> {
+    let news = published.lacking(signatures(&collect::bundle(gate).ok()?, i64::MAX));
+    let held = gate.judged_by(open(&published.with(news), gate.judge().ok()?)?);
+    can_wait(&collect::publication(&held).ok()?.1, gate)?.then_some(held)
+}
+
 /// The files of `signatures/`, and those of the snapshots after number `skipped`.
 fn signatures(bundle: &Bundle, skipped: i64) -> Bundle {
     let number = |path: &str| path.strip_prefix("snapshots/")?.split_once('/')?.0.parse::<i64>().ok();

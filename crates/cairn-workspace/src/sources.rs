@@ -188,8 +188,9 @@ fn directories(list: &OsStr) -> Vec<PathBuf> {
 fn continues_url(before: &Path, part: &Path) -> bool {
     let (before, part) = (before.to_string_lossy(), part.to_string_lossy());
     let is_port = || part.split('/').next().is_some_and(|port| port.parse::<u16>().is_ok());
-    match split_scheme(&before) {
-        (None, _) => matches!(&*before, "http" | "https") && part.starts_with("//"),
+    let before = before.trim_start_matches(cairn_fetch::skopeo::PREFIX);
+    match split_scheme(before) {
+        (None, _) => matches!(before, "http" | "https") && part.starts_with("//"),
         (Some(_), host) => !host.contains([':', '/']) && is_port(),
     }
 }

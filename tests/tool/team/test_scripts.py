@@ -99,13 +99,6 @@ class Scripts(unittest.TestCase):
         team.run("uma", verify, 4)
         self.assertIn(team.image(), team.run("uma", f"{verify} --from {SITE}"))
 
-    def test_publish_says_what_older_nginx_lines_need_for_two_platforms(self) -> None:
-        team = Team()
-        team.define("core/ssl", "any", who="uma")
-        publish = "cairn {0} build --update && cairn {0} --quiet publish site"
-        self.assertNotIn("nginx", team.run("uma", publish.format("--platform amd64")))
-        self.assertIn("try_files $uri.manifest $uri", team.run("uma", publish.format("--platform arm64")))
-
     def test_a_new_lint_rule_does_not_fail_a_tree_that_passed(self) -> None:
         team = Team()
         for name in "core/make", "core/workbench":

@@ -4,6 +4,7 @@
 //! SHA256            TAB  LOCATION     another place of the source with this hash
 //! ${DEBIAN_MIRROR}  TAB  BASE         whatever is in Debian's archive is also below BASE
 //! *                 TAB  BASE         any source is at BASE/SHA256
+//! *                 TAB  registry+URL  any source is in that registry, from `cairn push --sources`
 //! SHA256            TAB  repacked:pool/…   not a place: Debian has this release with other bytes
 //! ```
 //!

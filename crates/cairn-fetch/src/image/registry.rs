@@ -11,8 +11,7 @@ use cairn_core::url::{is_url, split_scheme};
 use std::path::Path;
 use std::time::Duration;
 
-/// In front of the URL of a repository, this makes a place of it for [`super::pull`].
-pub const PREFIX: &str = "registry+";
+pub use crate::skopeo::PREFIX;
 
 /// The path below a registry's address for images that need no signatures: `cairn push --unvouched`.
 pub const UNSIGNED: &str = "unsigned";

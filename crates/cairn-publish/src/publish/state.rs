@@ -53,6 +53,11 @@ impl State {
         self.repository.as_ref().map(|repository| repository.place.clone()).unwrap_or_default()
     }
 
+    /// The repository's path below `v2/`.
+    pub fn prefix(&self) -> String {
+        self.repository.as_ref().map(Repository::prefix).unwrap_or_default()
+    }
+
     pub fn write(&self, directory: &Directory) -> Result<(), Error> {
         let repository = self.repository.as_ref().map(Repository::text).unwrap_or_default();
         directory.put_json(FILE, &json!({"repository": repository, "snapshot": self.snapshot})).map(drop)

@@ -5,6 +5,8 @@ use cairn_core::failure::Result;
 use cairn_core::platform::Platform;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
+use cairn_fetch::skopeo::is_absent;
+use cairn_publish::release;
 use cairn_publish::tags::{self, BadTag, Fault};
 use cairn_trust::bundle::Bundle;
 use cairn_trust::destination::ClientView;
@@ -26,6 +28,7 @@ impl Site {
         let bundle = match &self.bundle {
             Ok(bundle) if bundle == own => return Ok(Finding::Current(judge.snapshot().ok().cloned())),
             Ok(bundle) => bundle,
+            Err(why) if is_absent(why) => return Ok(Finding::Stale("it has no signatures yet".to_owned())),
             Err(why) if self.must_answer => return Ok(Finding::Stale(redact(why))),
             Err(why) => return Ok(Finding::Note(format!("was not checked: {}", redact(why)))),
         };
@@ -46,6 +49,20 @@ impl Site {
             None if destination::lacks_bad_news(&published, judge) => Finding::Behind,
             None => Finding::Current(theirs.judge()?.snapshot().ok().cloned()),
         })
+    }
+
+    /// Whether the site lacks bad news, or a renewal of the very images that it lists.
+    pub(super) fn needs_signatures_now(&self, gate: &Gate) -> bool {
+        let (Ok(judge), Ok(bundle)) = (gate.judge(), &self.bundle) else { return false };
+        let published = Evidence::Bundle(bundle.clone());
+        let lacks_snapshot = judge.snapshot().is_ok_and(|ours| {
+            !bundle.files.keys().any(|path| path.starts_with(&format!("snapshots/{}/", ours.number)))
+        });
+        let is_renewal = || {
+            let images = release::targets(gate).into_iter().map(|one| ((one.name, one.platform), one.image));
+            destination::trusted_images(&published, gate) == images.collect()
+        };
+        destination::lacks_bad_news(&published, judge) || lacks_snapshot && is_renewal()
     }
 
     /// `snapshot` is the one in force at the site. Returns nothing if the tags serve its images.

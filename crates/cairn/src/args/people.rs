@@ -331,6 +331,9 @@ pub struct Push {
     /// Name images GROUP-NAME instead of GROUP/NAME, as Docker Hub needs
     #[arg(long)]
     pub flat: bool,
+    /// Push no images, but the sources of these packages and of all below them, as REGISTRY/sources:HASH
+    #[arg(long, conflicts_with = "unvouched")]
+    pub sources: bool,
     /// Also push images that lack signatures, but below REGISTRY/unsigned. Never one with an objection
     #[arg(long, conflicts_with = "flat")]
     pub unvouched: bool,

@@ -18,9 +18,14 @@ pub fn graph(workspace: &Workspace, args: &Graph, output: Output) -> Result<()> 
     let nodes = if args.users { users(tree, &targets)? } else { order(tree, &targets)? };
     for node in nodes {
         if output.json {
+            let (package, digests) = (&tree.packages[&node.name], workspace.digests()?);
+            let inputs = node.needs.iter().map(|need| Some((need.clone(), digests.get(need)?.image)));
+            let definition = inputs.collect::<Option<_>>().map(|all| graph::definition_digest(package, &all));
             print_json(&Value::object([
                 ("package", Value::from(node.name.as_str())),
                 ("needs", Value::strings(node.needs.iter().map(Name::to_string))),
+                ("cross", Value::strings(package.cross_inputs().map(|(name, _)| name.to_string()))),
+                ("definition", definition.map_or(Value::Null, |digest| digest.to_string().into())),
             ]));
         } else if node.needs.is_empty() {
             println!("{}", node.name);

@@ -4,14 +4,13 @@ use crate::args::Publish;
 use crate::output::prompt::{confirm_advice, confirm_lockout};
 use crate::output::{Output, count, size};
 use cairn_build::seeds;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::Name;
 use cairn_publish::advice::Advice;
 use cairn_publish::evidence;
 use cairn_publish::outgoing::Selection;
-use cairn_publish::publish::Summary;
 use cairn_publish::publish::{self, Publication};
-use cairn_publish::receipt::Receipt;
+use cairn_publish::receipt::{Receipt, Route};
 use cairn_publish::repository::Repository;
 use cairn_trust::destination;
 use cairn_trust::gate::Accept;
@@ -55,12 +54,10 @@ pub fn run(workspace: &Workspace, args: &Publish, output: Output) -> Result<()> 
     let summary = publish::run(&args.dir, &request)?;
     // Nobody pulls from a catalogue alone, so it is not one of the places that `status` watches.
     if let (Ok(judge), false) = (gate.judge(), args.no_layers) {
-        Receipt::write(workspace.store()?, request.root, &gate, &args.dir, summary.is_complete)?;
+        let place = args.dir.canonicalize().map_err(doing("find the directory"))?.display().to_string();
+        Receipt::write(Route::Publish, request.store, request.root, &gate, &place, summary.is_complete)?;
         warn_of_address(&summary.repository, &judge.trust.policy.repository, output);
         workspace.warn_of_expiry(&gate);
-    }
-    if !args.no_layers {
-        mention_indexes(&summary, output);
     }
     let dir = args.dir.display();
     output.note(&format!("{dir}: {}, {} to fetch", count(summary.images, "image"), size(summary.packed)));
@@ -89,18 +86,5 @@ fn warn_of_address(place: &str, signed: &str, output: Output) {
         output.warn(&format!(
             "the votes are for {signed}, not {place}: podman needs a policy that was exported for both names"
         ));
-    }
-}
-
-/// The nginx lines of earlier releases know only one media type, so no file can make them serve an index.
-fn mention_indexes(summary: &Summary, output: Output) {
-    let advice = "some tags have two platforms. If your nginx lines say `try_files $uri.manifest =404;`, those tags \
-                  give 404. Replace that line with `try_files $uri.manifest $uri =404; \
-                  default_type application/vnd.oci.image.index.v1+json;`, \
-                  or copy the lines in docs/guides/publishing.md";
-    if summary.has_first_index {
-        output.warn(advice);
-    } else if summary.has_indexes {
-        output.note(advice);
     }
 }
