@@ -1,4 +1,4 @@
-# The linters and the tests of cairn itself (tests/README.md).
+# The linters and the tests of cairn itself (tests/README.md), and a build of the packages that a pull request changes.
 name: check
 on:
   push:
@@ -25,3 +25,12 @@ jobs:
           "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/conda" --override-channels --channel conda-forge micromamba
           PATH=$PATH:$RUNNER_TEMP/conda/bin make test-deps SUITES='--lint --fast'
       - run: make --keep-going lint test
+
+  packages:
+    if: github.event_name == 'pull_request' && !github.event.repository.private
+    permissions:
+      contents: read
+      packages: read
+    uses: ./.github/workflows/job.yml
+    with:
+      task: changes

@@ -1,7 +1,7 @@
 # Builds every package from the seed, and pushes the images to this repository's registry. docs/guides/ci.md explains it.
 #
-# A job may run for six hours, so the same job is repeated. Each begins with an empty store, and goes on from what the
-# registry has. The rest are skipped once a job says that another would gain nothing.
+# After the bootstrap, jobs build side by side, and hand images to each other through the registry. A job may run for
+# six hours, so two more rounds take over what is left. They are skipped if nothing is.
 name: images
 on:
   push:
@@ -19,61 +19,82 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
-  amd64-1:
-    # A private repository pays for its minutes, so there the workflow runs only by hand.
+  # A private repository pays for its minutes, so there the workflow runs only by hand.
+  sources:
     if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
     uses: ./.github/workflows/job.yml
-    secrets: inherit
-  amd64-2:
-    needs: amd64-1
-    if: ${{ !cancelled() && needs.amd64-1.result != 'skipped' && needs.amd64-1.outputs.more != 'false' }}
+    with:
+      task: sources
+
+  bootstrap:
+    if: ${{ !github.event.repository.private || github.event_name == 'workflow_dispatch' }}
     uses: ./.github/workflows/job.yml
+    with:
+      task: bootstrap
     secrets: inherit
-  amd64-3:
-    needs: amd64-2
-    if: ${{ !cancelled() && needs.amd64-2.result != 'skipped' && needs.amd64-2.outputs.more != 'false' }}
+  build-1:
+    name: round 1, ${{ matrix.name }}
+    needs: bootstrap
+    if: ${{ !cancelled() && needs.bootstrap.outputs.shares != '' && needs.bootstrap.outputs.shares != '[]' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.bootstrap.outputs.shares) }}
     uses: ./.github/workflows/job.yml
-    secrets: inherit
-  amd64-4:
-    needs: amd64-3
-    if: ${{ !cancelled() && needs.amd64-3.result != 'skipped' && needs.amd64-3.outputs.more != 'false' }}
-    uses: ./.github/workflows/job.yml
-    secrets: inherit
-  amd64-5:
-    needs: amd64-4
-    if: ${{ !cancelled() && needs.amd64-4.result != 'skipped' && needs.amd64-4.outputs.more != 'false' }}
-    uses: ./.github/workflows/job.yml
+    with:
+      task: build
+      platform: ${{ matrix.platform }}
+      share: ${{ matrix.share }}
     secrets: inherit
 
-  # These come second, because stage 3 and Go for arm64 are cross-built on x86.
-  arm64-1:
-    needs: [amd64-1, amd64-5]
-    if: ${{ !cancelled() && needs.amd64-1.result != 'skipped' }}
+  plan-2:
+    needs: [bootstrap, build-1]
+    if: ${{ !cancelled() && needs.bootstrap.result != 'skipped' && needs.bootstrap.outputs.shares != '[]' }}
     uses: ./.github/workflows/job.yml
     with:
-      platform: linux/arm64
+      task: plan
+  build-2:
+    name: round 2, ${{ matrix.name }}
+    needs: plan-2
+    if: ${{ !cancelled() && needs.plan-2.outputs.shares != '' && needs.plan-2.outputs.shares != '[]' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.plan-2.outputs.shares) }}
+    uses: ./.github/workflows/job.yml
+    with:
+      task: build
+      platform: ${{ matrix.platform }}
+      share: ${{ matrix.share }}
     secrets: inherit
-  arm64-2:
-    needs: arm64-1
-    if: ${{ !cancelled() && needs.arm64-1.result != 'skipped' && needs.arm64-1.outputs.more != 'false' }}
+
+  plan-3:
+    needs: [plan-2, build-2]
+    if: ${{ !cancelled() && needs.plan-2.result != 'skipped' && needs.plan-2.outputs.shares != '[]' }}
     uses: ./.github/workflows/job.yml
     with:
-      platform: linux/arm64
-    secrets: inherit
-  arm64-3:
-    needs: arm64-2
-    if: ${{ !cancelled() && needs.arm64-2.result != 'skipped' && needs.arm64-2.outputs.more != 'false' }}
+      task: plan
+  build-3:
+    name: round 3, ${{ matrix.name }}
+    needs: plan-3
+    if: ${{ !cancelled() && needs.plan-3.outputs.shares != '' && needs.plan-3.outputs.shares != '[]' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include: ${{ fromJSON(needs.plan-3.outputs.shares) }}
     uses: ./.github/workflows/job.yml
     with:
-      platform: linux/arm64
+      task: build
+      platform: ${{ matrix.platform }}
+      share: ${{ matrix.share }}
     secrets: inherit
 
   catalogue:
-    needs: [amd64-1, arm64-3]
-    if: ${{ !cancelled() && needs.amd64-1.result != 'skipped' }}
+    needs: [bootstrap, build-1, build-2, build-3]
+    if: ${{ !cancelled() && needs.bootstrap.result != 'skipped' }}
     uses: ./.github/workflows/job.yml
     with:
-      catalogue: true
+      task: catalogue
 
   pages:
     needs: catalogue
