@@ -12,7 +12,6 @@ use cairn_trust::bundle::Bundle;
 use cairn_trust::destination::ClientView;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
-use cairn_trust::judge::Judge;
 use cairn_trust::statement::Snapshot;
 use cairn_trust::verdict::Status;
 use cairn_trust::{destination, expiry};
@@ -107,20 +106,14 @@ fn harm(ours: &ClientView, theirs: &ClientView) -> Result<Option<String>> {
             return Ok(Some(format!("its {deadline}")));
         }
     }
-    let only_in = |one: &Judge, other: &Judge| {
-        one.named
-            .iter()
-            .filter_map(|named| named.withdrawn_image())
-            .find(|image| other.withdrawal(*image).is_none())
-    };
-    let is_taken_back = only_in(site, own).is_some();
-    if let Some(image) = only_in(own, site) {
+    let mut withdrawn = own.named.iter().filter_map(|named| named.withdrawn_image());
+    if let Some(image) = withdrawn.find(|image| site.withdrawal(*image).is_none()) {
         return Ok(Some(format!("it lacks the withdrawal of {image}")));
     }
     for platform in Platform::ALL {
         for (name, image) in theirs.images(platform).iter().chain(ours.images(platform)) {
             let [here, there] = [ours, theirs].map(|view| view.status(platform, name, *image));
-            if is_harmful(here, there, is_taken_back) {
+            if is_harmful(here, there) {
                 return Ok(Some(format!(
                     "{name} for {platform} is {} there, and {} here",
                     there.name(),
@@ -133,14 +126,12 @@ fn harm(ours: &ClientView, theirs: &ClientView) -> Result<Option<String>> {
 }
 
 /// For one image's verdicts in the clone and at the site.
-fn is_harmful(here: Status, there: Status, is_taken_back: bool) -> bool {
-    match (here, there) {
-        (Status::Replaced | Status::Withdrawn | Status::Disputed, Status::Trusted) => true,
-        (Status::Trusted, Status::Unvouched | Status::Refused | Status::Disputed) => true,
-        // Scripts expect that nothing is due after `withdraw --undo`.
-        (Status::Trusted, Status::Withdrawn) => !is_taken_back,
-        _ => false,
-    }
+fn is_harmful(here: Status, there: Status) -> bool {
+    matches!(
+        (here, there),
+        (Status::Replaced | Status::Withdrawn | Status::Disputed, Status::Trusted)
+            | (Status::Trusted, Status::Unvouched | Status::Refused | Status::Disputed | Status::Withdrawn)
+    )
 }
 
 #[cfg(test)]
@@ -157,7 +148,7 @@ mod tests {
             (Status::Unvouched, Status::Trusted, false),
             (Status::Refused, Status::Refused, false),
         ] {
-            assert_eq!(is_harmful(here, there, false), is_due, "{here:?} {there:?}");
+            assert_eq!(is_harmful(here, there), is_due, "{here:?} {there:?}");
         }
     }
 }
