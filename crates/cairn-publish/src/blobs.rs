@@ -3,6 +3,7 @@
 use crate::directory::{Directory, Error, blob_path, source_path};
 use cairn_core::digest::{self, Digest};
 use cairn_core::image::{self, Image};
+use cairn_core::parallel;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use flate2::Compression;
@@ -42,6 +43,19 @@ impl Stored {
 }
 
 impl Blobs<'_> {
+    /// Hashes all blobs among the directory's `files` on every CPU, so that only damaged ones are read again.
+    pub fn check_all(&mut self, files: &BTreeSet<String>) {
+        let packed = files.iter().filter_map(|file| file.strip_prefix("blobs/sha256/")?.strip_suffix(".gz"));
+        let digests = Vec::from_iter(packed.filter_map(|hex| Digest::from_hex(hex).ok()));
+        let root = self.directory.path("");
+        let whole = parallel::map(&digests, parallel::cpus(), |digest| {
+            let open = |ending| File::open(root.join(blob_path(digest) + ending));
+            (has_hash(open(""), digest) && has_hash(open(".gz").map(GzDecoder::new), digest))
+                .then_some(*digest)
+        });
+        self.checked.extend(whole.into_iter().flatten());
+    }
+
     /// Makes an image whole. Unless `thorough`, a layer of the right size is not hashed.
     pub fn image(&mut self, digest: &Digest, thorough: bool) -> Result<Stored, Error> {
         let manifest = self.document(digest)?;

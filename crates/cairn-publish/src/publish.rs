@@ -80,7 +80,8 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     let mut state = State::read(&directory);
     let signed = || Repository::signed(&request.gate.judge().ok()?.trust.policy);
     state.repository = request.repository.clone().or(state.repository).or_else(signed);
-    let mut inventory = inventory::read(&directory, &directory.sweep().map_err(failed())?, &state.prefix());
+    let files = directory.sweep().map_err(failed())?;
+    let mut inventory = inventory::read(&directory, &files, &state.prefix());
     for one in request.outgoing {
         inventory.entry(one.record.name.clone()).or_default().images.insert(one.permit.image());
     }
@@ -111,7 +112,7 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     // Only a directory serves the votes that podman counts.
     site.has_podman_policy =
         request.has_layers && evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
-    let run = Run {
+    let mut run = Run {
         request,
         directory: &directory,
         site,
@@ -130,6 +131,9 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         scanned: Vec::new(),
         summary: Summary { repository: state.place(), is_complete, ..Summary::default() },
     };
+    if request.check_all {
+        run.blobs.check_all(&files);
+    }
     run.all(inventory, &state, &site::commit_time(request.root)).map_err(failed())
 }
 
@@ -313,6 +317,7 @@ impl Run<'_> {
         }
         directory.sync()?;
 
+        let components = metadata.components();
         let text = |definition| inputs::text(&self.request.gate.judge().ok()?.trust.evidence, &definition);
         self.versions.push(Version {
             image,
@@ -321,14 +326,14 @@ impl Run<'_> {
             platform: format!("{}/{}", stored.image.config.os, stored.image.config.architecture),
             released: self.released(name, image),
             verdict: verdict.clone(),
-            components: metadata.components(),
+            components: components.clone(),
             definition: metadata.definition.and_then(text),
         });
         if is_latest {
             directory.put(&format!("{name}/image.json"), document.as_bytes())?;
             self.entries.push(metadata.entry(directory, name, stored, verdict));
         }
-        self.scanned.push(Scanned { name: name.clone(), image, components: metadata.components() });
+        self.scanned.push(Scanned { name: name.clone(), image, components });
         self.summary.images += 1;
         self.summary.packed += stored.packed;
         Ok(())
