@@ -6,6 +6,8 @@
 
 use std::ops::Range;
 
+use elf::{ElfBytes, abi::SHT_NOBITS, endian::AnyEndian, section::SectionHeader};
+
 /// The parts around the byte at `offset`, outermost first, joined by commas.
 pub fn name(file: &[u8], offset: usize) -> String {
     let mut parts = Vec::new();
@@ -135,35 +137,17 @@ fn section(file: &[u8], offset: usize) -> Option<Part> {
     }
 }
 
-/// ELF, of either width, little-endian.
 fn sections(file: &[u8]) -> Option<Vec<(String, Range<usize>)>> {
-    let wide = *file.get(4)? == 2;
-    let word = if wide { 8 } else { 4 };
-    let (table, size, count, names) = if wide { (40, 58, 60, 62) } else { (32, 46, 48, 50) };
-    let table = number(file, table, word)?;
-    let [size, count, names] = [number(file, size, 2)?, number(file, count, 2)?, number(file, names, 2)?];
-    let header = |n: usize| table.checked_add(n.checked_mul(size)?);
-    // Within a section header: its type, its place and length in the file.
-    let (place, length) = if wide { (24, 32) } else { (16, 20) };
-    let range = |n: usize| {
-        let header = header(n)?;
-        let start = number(file, header.checked_add(place)?, word)?;
-        let end = start.checked_add(number(file, header.checked_add(length)?, word)?)?;
-        Some((start, end))
+    let parsed = ElfBytes::<AnyEndian>::minimal_parse(file).ok()?;
+    let (headers, names) = parsed.section_headers_with_strtab().ok()?;
+    let section = |header: SectionHeader| {
+        let start = usize::try_from(header.sh_offset).ok()?;
+        let end =
+            start.checked_add(usize::try_from(header.sh_size).ok()?).filter(|end| *end <= file.len())?;
+        let name = names.as_ref()?.get(header.sh_name as usize).ok()?;
+        Some((format!("section {name:.200}"), start..end))
     };
-    const NO_BITS: usize = 8;
-    let mut found = Vec::new();
-    for n in 1..count {
-        let (start, end) = range(n)?;
-        if number(file, header(n)?.checked_add(4)?, 4)? == NO_BITS || end > file.len() {
-            continue;
-        }
-        let name = range(names)?.0.checked_add(number(file, header(n)?, 4)?)?;
-        let name = file.get(name..)?.split(|byte| *byte == 0).next()?;
-        found
-            .push((format!("section {}", String::from_utf8_lossy(&name[..name.len().min(200)])), start..end));
-    }
-    Some(found)
+    Some(headers?.iter().skip(1).filter(|header| header.sh_type != SHT_NOBITS).filter_map(section).collect())
 }
 
 /// A little-endian number of `size` bytes.
@@ -218,7 +202,7 @@ mod tests {
 
     fn elf() -> Vec<u8> {
         let mut file = vec![0; 64 + 16];
-        file[..5].copy_from_slice(b"\x7fELF\x02");
+        file[..7].copy_from_slice(b"\x7fELF\x02\x01\x01");
         file[64..72].copy_from_slice(b"constant");
         file.extend(b"\0.rodata\0.names\0");
         let (names, table) = (80, file.len());
