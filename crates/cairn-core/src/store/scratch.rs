@@ -47,7 +47,9 @@ fn sign_of_life(home: &Path, owner: &str) -> PathBuf {
 pub(super) fn sweep(home: &Path) {
     for entry in fs::read_dir(home.join("tmp")).into_iter().flatten().flatten() {
         let name = entry.file_name();
-        let Some((owner, _)) = name.to_str().and_then(|name| name.split_once('.')) else { continue };
+        // Anything else is meant to outlive its process, such as a download that the next one continues.
+        let parts = name.to_str().and_then(|name| name.split_once('.'));
+        let Some((owner, _)) = parts.filter(|(_, number)| number.parse::<u64>().is_ok()) else { continue };
         let sign = sign_of_life(home, owner);
         if !lock::is_held(&sign) {
             let _ = remove_all(&entry.path());

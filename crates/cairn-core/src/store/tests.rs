@@ -261,8 +261,10 @@ fn only_the_scratch_space_of_a_dead_process_is_removed() {
     let store = home.open();
     let (living, dead) = (store.tmp_dir().expect("writable"), home.0.join("tmp/killed.0"));
     fs::create_dir_all(dead.join("objects")).expect("writable");
+    let download = home.0.join("tmp/pull-1234.gz");
+    fs::write(&download, "half").expect("writable");
     drop(home.open());
-    assert!(living.path().exists() && !dead.exists());
+    assert!(living.path().exists() && download.exists() && !dead.exists());
 }
 
 #[test]
