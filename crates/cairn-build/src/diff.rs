@@ -33,7 +33,6 @@ const MAX_COMPARED: u64 = 256 << 20;
 
 /// Why two images could not be compared.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error("layer {layer}: {source}")]
     Layer { layer: Digest, source: tar::ReadError },
@@ -63,7 +62,6 @@ pub struct Difference {
 
 /// How something differs; the first image stands first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
 pub enum Change {
     OnlyFirst,
     OnlySecond,

@@ -43,7 +43,6 @@ const MAX_MANIFEST: u64 = 1 << 20;
 
 /// Why another engine's build gives no image.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum DriverError {
     #[error(transparent)]
     Unsupported(#[from] Unsupported),

@@ -50,7 +50,6 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Image};
-use cairn_core::json;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 
@@ -142,7 +141,6 @@ pub struct Engine {
     pub store: Arc<Store>,
     /// The packages.
     pub tree: Arc<Tree>,
-    /// How.
     pub options: Options,
     /// Where `ADD --checksum` gets its bytes.
     pub sources: Arc<dyn Sources>,
@@ -256,14 +254,9 @@ impl Engine {
         }
         let limit = image::MAX_DOCUMENT as u64;
         let document = self.store.read_blob_small(manifest, limit)?;
-        // Only to find the config: what is found is checked by `read`.
-        let config = json::Value::parse(&document)
-            .ok()
-            .and_then(|value| value.get("config")?.get("digest")?.as_str()?.parse().ok())
-            .unwrap_or(*manifest);
-        let config = self.store.read_blob_small(&config, limit)?;
-        let image =
-            image::read(&document, &config).map_err(|source| Error::BadImage { image: *manifest, source })?;
+        let bad = |source| Error::BadImage { image: *manifest, source };
+        let config = self.store.read_blob_small(&image::config_of(&document).map_err(bad)?, limit)?;
+        let image = image::read(&document, &config).map_err(bad)?;
         let image = Arc::new(image);
         known().insert(*manifest, image.clone());
         Ok(image)

@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use cairn_core::containerfile;
 use cairn_core::digest::Digest;
 use cairn_core::digests;
-use cairn_core::failure::{self, Failure};
+use cairn_core::failure::{Failure, Kind};
 use cairn_core::hint::{Hint, Scope};
 use cairn_core::plan::ImageRef;
 use cairn_core::platform::Platform;
@@ -35,7 +35,6 @@ pub enum Error {
     /// A machine that was to build it could not, or could not be reached.
     #[error("{package}: {said}")]
     Remote {
-        /// The package.
         package: Name,
         /// What it or the server said.
         said: String,
@@ -45,12 +44,7 @@ pub enum Error {
     DigestDiffers(Vec<Difference>),
     /// Another engine did not build it.
     #[error("{package}: {source}")]
-    Foreign {
-        /// Which.
-        package: Name,
-        /// Why.
-        source: Box<crate::drivers::DriverError>,
-    },
+    Foreign { package: Name, source: Box<crate::drivers::DriverError> },
     /// `FROM name@digest` of an image that is not here.
     #[error("{package}: the image {image} is not in the store")]
     NoImage {
@@ -61,26 +55,13 @@ pub enum Error {
     },
     /// An image in the store that is not what it should be.
     #[error("image {image}: {source}")]
-    BadImage {
-        /// Which.
-        image: Digest,
-        /// Why.
-        source: cairn_core::image::Error,
-    },
+    BadImage { image: Digest, source: cairn_core::image::Error },
     /// A shell that could not be opened.
     #[error("{package}: no shell in stage {stage}: {cause}")]
-    Shell {
-        /// Of which package.
-        package: Name,
-        /// In which stage.
-        stage: String,
-        /// Why.
-        cause: Box<Cause>,
-    },
+    Shell { package: Name, stage: String, cause: Box<Cause> },
     /// `NAME:STAGE` that does not exist.
     #[error("{package} has no stage {stage:?}; it has {}", known.join(", "))]
     NoStage {
-        /// Of which package.
         package: Name,
         /// What was asked for.
         stage: String,
@@ -109,20 +90,11 @@ pub enum Error {
     Io(#[from] io::Error),
 }
 
-/// What the exit status of the program depends on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    /// Something failed.
-    Failed,
-    /// An image is not the recorded one.
-    DigestDiffers,
-}
-
 impl Error {
     /// Which exit status it asks for.
     pub fn kind(&self) -> Kind {
         match self {
-            Self::DigestDiffers(_) => Kind::DigestDiffers,
+            Self::DigestDiffers(_) => Kind::Differs,
             _ => Kind::Failed,
         }
     }
@@ -197,7 +169,6 @@ fn is_full(error: &(dyn std::error::Error + 'static)) -> bool {
 /// One image that is not the recorded one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
-    /// Of which package.
     pub name: Name,
     /// What `digests/` says.
     pub expected: Digest,
@@ -255,7 +226,6 @@ fn differences(all: &[Difference]) -> String {
 /// A step that failed.
 #[derive(Debug)]
 pub struct StepFailure {
-    /// Of which package.
     pub package: Name,
     /// The stage's name or number.
     pub stage: String,
@@ -263,7 +233,6 @@ pub struct StepFailure {
     pub place: String,
     /// The instruction in one line.
     pub text: String,
-    /// Why.
     pub cause: Cause,
     /// The output, if there is any.
     pub log: Option<PathBuf>,
@@ -273,7 +242,6 @@ pub struct StepFailure {
 
 /// Why a step failed.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Cause {
     #[error("{}{}", ended(.status, .refusal.as_ref()), if *.full_disk { FULL_NOTE } else { "" })]
     Command { status: Status, refusal: Option<Violation>, full_disk: bool },
@@ -391,11 +359,7 @@ impl fmt::Display for StepFailure {
 impl From<&Error> for Failure {
     /// What, why, next: from an error of the engine.
     fn from(error: &Error) -> Failure {
-        let kind = match error.kind() {
-            Kind::Failed => failure::Kind::Failed,
-            Kind::DigestDiffers => failure::Kind::Differs,
-        };
-        let mut failure = Failure::new(kind, error.to_string());
+        let mut failure = Failure::new(error.kind(), error.to_string());
         let mut below = std::error::Error::source(error);
         while let Some(error) = below {
             let text = error.to_string();

@@ -59,7 +59,7 @@ pub use engine::{
     Streams,
 };
 pub use engine::{logs, record, request, workers};
-pub use error::{Error, Kind};
+pub use error::Error;
 pub use files::{chain, copy, layer, owner, times, users, view};
 pub use progress::{Event, Progress};
 pub use sources::Sources;

@@ -34,25 +34,17 @@ pub enum Event {
         estimates: Vec<Option<f64>>,
     },
     /// A package is really built (it was in no record).
-    PackageStarted {
-        /// Which.
-        package: Name,
-    },
+    PackageStarted { package: Name },
     /// Another process builds the same definition; this one waits for it.
-    Waiting {
-        /// Which.
-        package: Name,
-    },
+    Waiting { package: Name },
     /// Something that the user should know now, although the build continues.
     Warning {
-        /// About which package.
         package: Name,
         /// One line.
         text: String,
     },
     /// A source is being fetched.
     Fetch {
-        /// For which package.
         package: Name,
         /// From where, as the recipe says.
         location: String,
@@ -65,28 +57,20 @@ pub enum Event {
     StepStarted(Step),
     /// A step was executed before, or stacks what is there: nothing to do.
     StepCached {
-        /// Which.
         step: Step,
         /// Wall time when it was executed.
         seconds: f64,
     },
     /// A step is done.
     StepFinished {
-        /// Which.
         step: Step,
         /// Wall time.
         seconds: f64,
     },
     /// The output of a step is being written to this file.
-    Log {
-        /// Of which package.
-        package: Name,
-        /// The file.
-        path: PathBuf,
-    },
+    Log { package: Name, path: PathBuf },
     /// A package is done.
     PackageFinished {
-        /// Which.
         package: Name,
         /// Its image.
         image: Digest,
@@ -100,7 +84,6 @@ pub enum Event {
     },
     /// A package is done as far as the stage that was asked for.
     StageFinished {
-        /// Of which package.
         package: Name,
         /// The stage's name, or its number.
         stage: String,
@@ -111,7 +94,6 @@ pub enum Event {
     },
     /// A package failed; the error is returned by the build.
     PackageFailed {
-        /// Which.
         package: Name,
         /// The error's first line, if the build continues and may not end for hours.
         reason: Option<String>,
@@ -121,7 +103,6 @@ pub enum Event {
 /// A step as it is shown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// Of which package.
     pub package: Name,
     /// The stage's name, or its number.
     pub stage: String,

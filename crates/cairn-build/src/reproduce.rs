@@ -26,13 +26,13 @@ use std::sync::Arc;
 
 use cairn_core::digest::Digest;
 use cairn_core::image::{self, Image};
-use cairn_core::store::{self, Store};
+use cairn_core::store;
 use cairn_core::tree::Name;
 
 use crate::diff::{self, Difference, Known, Side};
 use crate::drivers;
 pub use crate::engine::reproduced::{differed, reproduced, reproduced_key};
-use crate::engine::{Built, Engine, Options};
+use crate::engine::{Built, Engine};
 use crate::error::Error;
 use crate::record::BuildRecord;
 pub use conditions::Same;
@@ -80,7 +80,6 @@ impl Reproduced {
 
 /// What goes wrong besides a difference.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum ReproduceError {
     #[error(transparent)]
     Build(#[from] Error),
@@ -239,44 +238,4 @@ pub fn read_image(blobs: &Path, manifest: &Digest) -> Result<Image, String> {
     let manifest = document(manifest)?;
     let config = image::config_of(&manifest).map_err(|error| error.to_string())?;
     image::read(&manifest, &document(&config)?).map_err(|error| error.to_string())
-}
-
-/// This process under other conditions, with a store of its own.
-pub struct Inside<'a> {
-    engine: &'a Engine,
-    home: PathBuf,
-    options: Options,
-}
-
-impl<'a> Inside<'a> {
-    /// Builds at `home` what `engine` has built.
-    pub fn new(engine: &'a Engine, home: &Path, same: &[Same]) -> Self {
-        let circumstances = conditions::other(&engine.options.circumstances, same);
-        let options = Options { circumstances, update: false, no_cache: false, ..engine.options.clone() };
-        Self { engine, home: home.to_owned(), options }
-    }
-}
-
-impl Witness for Inside<'_> {
-    fn name(&self) -> String {
-        "elsewhere".to_owned()
-    }
-
-    fn home(&self) -> &Path {
-        &self.home
-    }
-
-    fn known(&self) -> Known {
-        conditions::known(&self.engine.options.circumstances, &self.options.circumstances)
-    }
-
-    fn build(&mut self, names: &[Name]) -> Result<BTreeMap<Name, Digest>, String> {
-        let store = Arc::new(Store::open(&self.home).map_err(|error| error.to_string())?);
-        let mut engine = Engine::new(store, self.engine.tree.clone(), self.options.clone());
-        engine.sources = self.engine.sources.clone();
-        engine.progress = self.engine.progress.clone();
-        // Not compared with `digests/`: a difference shall be explained, not refused.
-        let built = engine.build(names).map_err(|error| error.to_string())?;
-        Ok(built.iter().map(|built| (built.record.name.clone(), built.record.image)).collect())
-    }
 }

@@ -5,7 +5,8 @@ mod common;
 
 use std::fs;
 
-use cairn_build::{Kind, Options};
+use cairn_build::Options;
+use cairn_core::failure::Kind;
 use cairn_core::tree::Name;
 use common::Area;
 
@@ -140,10 +141,10 @@ fn an_image_that_is_not_the_recorded_one_is_refused_with_both_digests() {
     fs::write(area.0.join("packages/core/a/f"), "two").expect("writable");
     let (result, _) = area.build("core/a");
     let error = result.expect_err("another image");
-    assert_eq!(error.kind(), Kind::DigestDiffers);
+    assert_eq!(error.kind(), Kind::Differs);
     assert!(error.to_string().contains(&image), "{error}");
     // Also when there is nothing left to build.
-    assert_eq!(area.build("core/a").0.expect_err("still another").kind(), Kind::DigestDiffers);
+    assert_eq!(area.build("core/a").0.expect_err("still another").kind(), Kind::Differs);
     area.engine_with(update).0.build(&[name]).expect("it builds");
     area.image("core/a");
 }
@@ -166,12 +167,12 @@ fn nothing_is_built_on_a_bootstrap_image_that_differs() {
     assert!(engine.tree.broken.is_empty(), "{:?}", engine.tree.broken);
     let names: Vec<Name> = engine.tree.packages.keys().cloned().collect();
     let error = engine.build(&names).expect_err("the seed differs");
-    assert_eq!(error.kind(), Kind::DigestDiffers);
+    assert_eq!(error.kind(), Kind::Differs);
     assert!(!seen.built().contains(&"core/above".to_owned()), "{:?}", seen.built());
     assert!(error.to_string().contains("1 package"), "{error}");
     // The seed has a record by now: still nothing.
     let (engine, seen) = area.engine();
-    assert_eq!(engine.build(&names).expect_err("it still differs").kind(), Kind::DigestDiffers);
+    assert_eq!(engine.build(&names).expect_err("it still differs").kind(), Kind::Differs);
     assert_eq!(seen.built(), Vec::<String>::new());
 }
 

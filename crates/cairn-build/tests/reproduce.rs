@@ -3,16 +3,54 @@
 
 mod common;
 
-use cairn_build::diff::Cause;
-use cairn_build::diff::Change;
-use cairn_build::reproduce::{Inside, Reproduced};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use cairn_build::diff::{Cause, Change, Known};
+use cairn_build::reproduce::{Reproduced, Witness, conditions};
+use cairn_build::{Engine, Options};
+use cairn_core::digest::Digest;
+use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use common::Area;
+
+/// This process under other conditions, with a store of its own.
+struct Inside<'a> {
+    engine: &'a Engine,
+    home: PathBuf,
+    options: Options,
+}
+
+impl Witness for Inside<'_> {
+    fn name(&self) -> String {
+        "elsewhere".to_owned()
+    }
+
+    fn home(&self) -> &Path {
+        &self.home
+    }
+
+    fn known(&self) -> Known {
+        conditions::known(&self.engine.options.circumstances, &self.options.circumstances)
+    }
+
+    fn build(&mut self, names: &[Name]) -> Result<BTreeMap<Name, Digest>, String> {
+        let store = Arc::new(Store::open(&self.home).expect("it opens"));
+        let engine = Engine::new(store, self.engine.tree.clone(), self.options.clone());
+        let built = engine.build(names).map_err(|error| error.to_string())?;
+        Ok(built.iter().map(|built| (built.record.name.clone(), built.record.image)).collect())
+    }
+}
 
 fn reproduce(area: &Area, name: &str, everything: bool) -> Vec<Reproduced> {
     let (engine, _) = area.engine();
     let name: Name = name.parse().expect("a good name");
-    let mut again = Inside::new(&engine, &area.0.join("again"), &[]);
+    let options = Options {
+        circumstances: conditions::other(&engine.options.circumstances, &[]),
+        ..Options::default()
+    };
+    let mut again = Inside { engine: &engine, home: area.0.join("again"), options };
     let results = engine.reproduce(&[name], everything, &mut [&mut again], &mut |_| {});
     results.unwrap_or_else(|error| panic!("{error}"))
 }

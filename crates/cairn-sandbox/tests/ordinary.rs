@@ -45,6 +45,16 @@ fn identity_host_and_umask_are_those_of_the_request() {
 }
 
 #[test]
+fn a_background_run_has_a_lower_priority() {
+    let mut rig = Rig::new();
+    let mut nice = |is_background| -> i32 {
+        rig.request.limits.is_background = is_background;
+        rig.inside("read /proc/self/stat").log().split(' ').nth(18).unwrap().parse().unwrap()
+    };
+    assert_eq!(nice(true), (nice(false) + 10).min(19));
+}
+
+#[test]
 fn environment_is_the_requests_and_the_laws() {
     let mut rig = Rig::new();
     rig.request.env = vec![("B".into(), "2 3".into()), ("A".into(), "é".into())];

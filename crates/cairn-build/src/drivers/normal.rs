@@ -17,7 +17,6 @@ pub use builder::Builder;
 
 /// Why a layer cannot be said canonically.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum NormalError {
     #[error(transparent)]
     Read(#[from] ReadError),

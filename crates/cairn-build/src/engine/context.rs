@@ -57,9 +57,7 @@ pub fn add_reached(key: &mut Key, sources: &[String], files: &[FileEntry]) {
     if files.iter().any(|file| matches!(file.kind, FileKind::Link { .. }) && reach.names(&file.path)) {
         reach = Reach::new(["/"]);
     }
-    key.list(sources, |key, source| {
-        key.text(source);
-    });
+    key.texts(sources);
     for FileEntry { path, kind } in files.iter().filter(|file| reach.includes(&file.path)) {
         key.text(path);
         match kind {

@@ -48,15 +48,11 @@ impl Build<'_> {
         }
         key.text(if from.is_some() { "chain" } else { "context" });
         self.add_sources(&mut key, from.as_ref(), &op.sources)?;
-        key.list(&op.sources, |key, source| {
-            key.text(source);
-        });
+        key.texts(&op.sources);
         key.list(&op.inline, |key, file| {
             key.text(&file.name).bytes(&file.data);
         });
-        key.list(&op.exclude, |key, pattern| {
-            key.text(pattern);
-        });
+        key.texts(&op.exclude);
         key.text(&op.dest).number(op.parents.into()).number(op.unpack.into());
         add_attributes(&mut key, owner, op.chmod.as_ref());
         let copy = Copy {

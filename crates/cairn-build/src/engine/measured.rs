@@ -17,7 +17,6 @@ use crate::steps::Key;
 /// A step, and how long it took when it was executed the last time.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepTime {
-    /// Which.
     pub step: progress::Step,
     /// Where it stands, as `path:line`.
     pub place: String,

@@ -22,7 +22,6 @@ use crate::progress::Event;
 /// The steps of one stage and of all that it needs in its package.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Part {
-    /// Of which package.
     pub name: Name,
     /// The stage's name, or its number.
     pub stage: String,

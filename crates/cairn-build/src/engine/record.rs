@@ -74,7 +74,6 @@ impl Origin {
 /// The record of one finished build.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BuildRecord {
-    /// The package.
     pub name: Name,
     /// Its version label, or empty.
     pub version: String,

@@ -132,9 +132,7 @@ impl RunRequest {
             key.number((*group).into());
         });
         key.digests(&self.chain.ids())
-            .list(&self.argv, |key, word| {
-                key.text(word);
-            })
+            .texts(&self.argv)
             .list(&self.env, |key, (name, value)| {
                 key.text(name).text(value);
             })

@@ -78,7 +78,6 @@ pub struct Trees {
 
 /// Why a tree could not be had.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error(transparent)]
     Store(#[from] store::Error),

@@ -39,7 +39,6 @@ use upper::{Attributes, Content, Upper, WriteError};
 
 /// Why a copy could not be made.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error("{0} does not exist in {1}")]
     Missing(String, String),

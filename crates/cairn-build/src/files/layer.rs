@@ -21,7 +21,6 @@ use crate::view::{Node, View, join};
 
 /// Why a tree could not be made a layer.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error(transparent)]
     Tree(#[from] tar::WalkError),

@@ -81,17 +81,12 @@ impl Ownership {
 /// The logical owner written on a file or directory; `None` if there is none.
 pub fn read_attribute(disk: &Path, meta: &Metadata) -> io::Result<Option<Owner>> {
     let mut buffer = [0; 32];
-    let mut read = || match lgetxattr(disk, ATTRIBUTE, buffer.as_mut_slice()) {
+    let read = || match lgetxattr(disk, ATTRIBUTE, buffer.as_mut_slice()) {
         Ok(length) => Ok(Some(length)),
         Err(Errno::NODATA | Errno::NOTSUP) => Ok(None),
         Err(error) => Err(io::Error::from(error)),
     };
-    let length = match read() {
-        // Reading an attribute needs permission to read the file, which its own mode
-        // may deny to us, who own it on disk.
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => with_mode(disk, meta, 0o700, read)?,
-        result => result?,
-    };
+    let length = despite_mode(disk, meta, read)?;
     let bad = || io::Error::other(format!("{}: bad {ATTRIBUTE}", disk.display()));
     length.map(|length| parse(&buffer[..length]).ok_or_else(bad)).transpose()
 }
@@ -101,14 +96,28 @@ pub fn write_attribute(disk: &Path, meta: &Metadata, owner: Owner) -> io::Result
     let text = format!("{}:{}", owner.0, owner.1);
     let write =
         || -> io::Result<()> { Ok(lsetxattr(disk, ATTRIBUTE, text.as_bytes(), XattrFlags::empty())?) };
-    match write() {
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => with_mode(disk, meta, 0o700, write),
+    match despite_mode(disk, meta, write) {
         Err(error) if error.raw_os_error() == Some(Errno::NOTSUP.raw_os_error()) => {
             Err(io::Error::other(format!(
                 "the store's file system has no extended attributes, which builds without root need for file \
                  owners: {}",
                 cairn_sandbox::ANOTHER_DISK
             )))
+        }
+        result => result,
+    }
+}
+
+/// Runs `action`, and once more with all permissions if the mode denies it. The mode is the image's; on disk, the
+/// file is ours.
+pub fn despite_mode<T>(
+    disk: &Path,
+    meta: &Metadata,
+    mut action: impl FnMut() -> io::Result<T>,
+) -> io::Result<T> {
+    match action() {
+        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => {
+            with_mode(disk, meta, if meta.is_dir() { 0o700 } else { 0o600 }, action)
         }
         result => result,
     }
@@ -139,16 +148,13 @@ const OPAQUE: &str = "user.overlay.opaque";
 /// Whether the directory at `disk` hides everything below it (overlayfs writes this).
 pub fn is_opaque(disk: &Path, meta: &Metadata) -> io::Result<bool> {
     let mut value = [0; 1];
-    let mut read = || match lgetxattr(disk, OPAQUE, value.as_mut_slice()) {
+    let read = || match lgetxattr(disk, OPAQUE, value.as_mut_slice()) {
         Ok(length) => Ok(length == 1 && value[0] == b'y'),
         // Longer values are other marks of overlayfs, for what this crate never makes.
         Err(Errno::NODATA | Errno::NOTSUP | Errno::RANGE) => Ok(false),
         Err(error) => Err(io::Error::from(error)),
     };
-    match read() {
-        Err(error) if error.kind() == io::ErrorKind::PermissionDenied => with_mode(disk, meta, 0o700, read),
-        result => result,
-    }
+    despite_mode(disk, meta, read)
 }
 
 /// Takes the mark away.

@@ -99,7 +99,6 @@ impl Origins {
 
 /// Why it cannot be said whether a file is the old one.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error(
         "/{0} is there already, with the same size. BuildKit then compares the times of both files, \

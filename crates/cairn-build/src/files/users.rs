@@ -16,7 +16,6 @@ const LIMIT: u64 = 1 << 20;
 
 /// Why an account has no numbers.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error("no user {0:?} in /etc/passwd of this stage: COPY the file first, or write a number")]
     NoUser(String),

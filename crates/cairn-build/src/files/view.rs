@@ -281,17 +281,15 @@ impl View {
             )
             .map_err(|error| at(&self.disk(node), error.into()))
         };
-        let file = match open() {
-            // The mode is the image's; on disk the file is ours whatever it says.
-            Err(error)
-                if error.kind() == io::ErrorKind::PermissionDenied
-                    && self.ownership == Ownership::Logical =>
-            {
-                owner::with_mode(&self.disk(node), &node.meta, 0o400, open)?
-            }
-            result => result?,
-        };
-        Ok(File::from(file))
+        self.despite_mode(node, open).map(File::from)
+    }
+
+    /// Only the store's own files are opened up, never a person's.
+    fn despite_mode<T>(&self, node: &Node, mut action: impl FnMut() -> io::Result<T>) -> io::Result<T> {
+        if self.layers[node.layer].directory {
+            return action();
+        }
+        owner::despite_mode(&self.disk(node), &node.meta, action)
     }
 
     /// Lets `read` use a regular file. For a file of a checkout, fails if that was not what the definition lists.
@@ -338,17 +336,7 @@ impl View {
         if self.checkout(node).is_some() {
             return Ok(None);
         }
-        let disk = self.disk(node);
-        match tar::read_device(&disk, &node.meta) {
-            // Reading an attribute needs permission to read the file.
-            Err(error)
-                if error.kind() == io::ErrorKind::PermissionDenied
-                    && self.ownership == Ownership::Logical =>
-            {
-                owner::with_mode(&disk, &node.meta, 0o400, || tar::read_device(&disk, &node.meta))
-            }
-            result => result,
-        }
+        self.despite_mode(node, || tar::read_device(&self.disk(node), &node.meta))
     }
 
     /// Who owns it in the image.

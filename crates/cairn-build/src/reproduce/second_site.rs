@@ -51,7 +51,6 @@ impl SecondSite {
         }
         fs::create_dir(&root).map_err(failed())?;
         let site = SecondSite { root: root.clone(), _in_use, user, kept: false };
-        set_mode(&root, 0o755).map_err(failed())?;
         let packages = site.tree().join("packages");
         for name in names {
             if engine.tree.packages[name].application.is_some() {
@@ -60,9 +59,8 @@ impl SecondSite {
             }
             let (from, to) = (&engine.tree.packages[name].dir, packages.join(name.as_str()));
             copy(from, &to).map_err(failed())?;
-            let above = to.ancestors().skip(1).take_while(|directory| **directory != root);
-            above.into_iter().try_for_each(|directory| set_mode(directory, 0o755)).map_err(failed())?;
         }
+        open_directories(&root).map_err(failed())?;
         for table in ["times.tsv", "sizes.tsv"] {
             // They tell the second build how many packages fit on this machine at once.
             let packaged =
@@ -105,7 +103,6 @@ impl SecondSite {
     /// Copies the context. The Dockerfile goes beside it with an empty ignore file, since nothing is left to hide.
     fn copy_application(&self, package: &Package) -> io::Result<()> {
         crate::drivers::copy_package(package, &self.tree())?;
-        open_directories(&self.tree())?;
         for (path, text) in [
             (self.dockerfile(), package.recipe.text.as_str()),
             (self.dockerfile().with_extension("dockerignore"), ""),
@@ -246,7 +243,6 @@ fn place(store: &Path, another_user: bool) -> PathBuf {
 /// links. Of a file's mode a definition knows only whether it can be executed.
 fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
-    set_mode(to, 0o755)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;
         let (kind, target) = (entry.file_type()?, to.join(entry.file_name()));

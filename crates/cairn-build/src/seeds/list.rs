@@ -90,7 +90,6 @@ pub enum Error {
     Pattern {
         /// Counted from 1.
         number: usize,
-        /// Why.
         bad: BadPattern,
     },
 }

@@ -47,6 +47,13 @@ impl Key {
         self
     }
 
+    /// Adds a list of texts.
+    pub fn texts(&mut self, texts: &[String]) -> &mut Self {
+        self.list(texts, |key, text| {
+            key.text(text);
+        })
+    }
+
     /// Adds a list of digests.
     pub fn digests(&mut self, digests: &[Digest]) -> &mut Self {
         self.list(digests, |key, digest| {

@@ -7,13 +7,13 @@ use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
 
 use super::cache::{Planned, RecipeKey};
 use super::{FileEntry, FileKind, LazyRecipe, Name, Package, Reach, StatCache, Tree, read_text};
 use crate::containerfile;
 use crate::containerfile::ignore::{BadPattern, IGNORE_FILES, Patterns};
 use crate::digest::Digest;
+use crate::parallel;
 use crate::plan::{self, Needs};
 use crate::platform::Platform;
 use crate::text::{self, NotText};
@@ -158,8 +158,9 @@ impl Tree {
         let found = choose_variants(found, platform);
         let args = Arguments::new(args);
         let one = |(name, dir): &(Name, PathBuf)| load_package(name, dir, &args, cache);
+        let threads = parallel::cpus().min(MAX_THREADS).min(found.len().div_ceil(16));
         let mut tree = Self { platform, misplaced, ..Self::default() };
-        for (entry, result) in found.iter().zip(on_threads(&found, &one)) {
+        for (entry, result) in found.iter().zip(parallel::map(&found, threads, one)) {
             match result {
                 Ok((package, test)) => {
                     tree.tests.extend(test.map(|test| (entry.0.clone(), test)));
@@ -172,34 +173,6 @@ impl Tree {
         }
         Ok(tree)
     }
-}
-
-/// Does `work` for every item; results in the order of the items.
-fn on_threads<T: Sync, R: Send>(items: &[T], work: &(impl Fn(&T) -> R + Sync)) -> Vec<R> {
-    let cpus = std::thread::available_parallelism().map_or(1, |cpus| cpus.get());
-    let threads = cpus.min(MAX_THREADS).min(items.len().div_ceil(16));
-    if threads <= 1 {
-        return items.iter().map(work).collect();
-    }
-    let next = AtomicUsize::new(0);
-    let worker = || {
-        let mut done = Vec::new();
-        while let index = next.fetch_add(1, Ordering::Relaxed)
-            && let Some(item) = items.get(index)
-        {
-            done.push((index, work(item)));
-        }
-        done
-    };
-    let mut results: Vec<(usize, R)> = std::thread::scope(|scope| {
-        let handles: Vec<_> = (0..threads).map(|_| scope.spawn(worker)).collect();
-        let join = |handle: std::thread::ScopedJoinHandle<'_, Vec<(usize, R)>>| {
-            handle.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-        };
-        handles.into_iter().flat_map(join).collect()
-    });
-    results.sort_by_key(|(index, _)| *index);
-    results.into_iter().map(|(_, result)| result).collect()
 }
 
 /// All directories that are packages by their place, and why others cannot be any.

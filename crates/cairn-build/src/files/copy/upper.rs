@@ -27,7 +27,6 @@ pub const EPOCH: (i64, i64) = (0, 0);
 
 /// Something stands where something of another kind should be written.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum WriteError {
     #[error("/{0} is not a directory, so nothing can be copied into it")]
     NotDirectory(String),
