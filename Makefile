@@ -9,6 +9,7 @@
 #   make test                 the tests of cairn itself; installs nothing.  make quick: seconds, while you edit
 #   make lint test-slow test-images   the linters, and the tests with other programs and real images (tests/README.md)
 #   make test-deps            install what the tests and linters use
+#   make boot                 build stage 0 in qemu, from a boot sector and without Linux (boot/README.md)
 #   make dist                 a package to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/guides/releasing.md)
 #   make manual               the manual as pages with a search, in out/manual; needs mdbook
@@ -26,7 +27,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify dist release manual bench clean tool signing-tool verifier builder remote
+.PHONY: all build reproduce sign verify dist release manual bench boot clean tool signing-tool verifier builder remote
 .PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
@@ -138,6 +139,12 @@ manual:
 bench: tool
 	tools/benches/run --write
 	tools/benches/verify
+
+BOOT_PACKAGES = bootstrap/stage0
+boot:
+	boot/disk out/boot $(BOOT_PACKAGES)
+	boot/check out/boot/disk
+	boot/run out/boot/disk
 
 clean:
 	rm -rf out
