@@ -1,6 +1,10 @@
 //! Gzip that stores: the format's frame and checksum around unchanged bytes.
+//!
+//! A compressor chooses where its blocks end, and the bytes of an export must not depend on its version.
 
 use std::io::{self, Write};
+
+use flate2::Crc;
 
 /// The longest block that deflate can store.
 const BLOCK: usize = 65535;
@@ -12,22 +16,21 @@ const HEADER: [u8; 10] = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff];
 pub(super) struct Stored<W: Write> {
     out: W,
     block: Vec<u8>,
-    sum: u32,
-    bytes: u64,
+    sum: Crc,
 }
 
 impl<W: Write> Stored<W> {
     pub(super) fn new(mut out: W) -> io::Result<Stored<W>> {
         out.write_all(&HEADER)?;
-        Ok(Stored { out, block: Vec::with_capacity(BLOCK), sum: !0, bytes: 0 })
+        Ok(Stored { out, block: Vec::with_capacity(BLOCK), sum: Crc::new() })
     }
 
     /// Writes the last block and the trailer.
     pub(super) fn finish(mut self) -> io::Result<W> {
         self.write_block(true)?;
-        self.out.write_all(&(!self.sum).to_le_bytes())?;
+        self.out.write_all(&self.sum.sum().to_le_bytes())?;
         // The format has room for the length modulo 2^32 only.
-        self.out.write_all(&(self.bytes as u32).to_le_bytes())?;
+        self.out.write_all(&self.sum.amount().to_le_bytes())?;
         Ok(self.out)
     }
 
@@ -37,8 +40,7 @@ impl<W: Write> Stored<W> {
         let [c, d] = (!length).to_le_bytes();
         self.out.write_all(&[u8::from(last), a, b, c, d])?;
         self.out.write_all(&self.block)?;
-        self.sum = crc32(self.sum, &self.block);
-        self.bytes += self.block.len() as u64;
+        self.sum.update(&self.block);
         self.block.clear();
         Ok(())
     }
@@ -60,60 +62,11 @@ impl<W: Write> Write for Stored<W> {
     }
 }
 
-/// `TABLES[k][b]` is what the byte `b` adds to the sum when `k` bytes follow it.
-static TABLES: [[u32; 256]; 8] = tables();
-
-const fn tables() -> [[u32; 256]; 8] {
-    let mut tables = [[0; 256]; 8];
-    let mut byte = 0;
-    while byte < 256 {
-        let mut sum = byte as u32;
-        let mut bit = 0;
-        while bit < 8 {
-            sum = if sum & 1 == 1 { sum >> 1 ^ 0xedb8_8320 } else { sum >> 1 };
-            bit += 1;
-        }
-        tables[0][byte] = sum;
-        byte += 1;
-    }
-    let mut next = 256;
-    while next < 8 * 256 {
-        let before = tables[next / 256 - 1][next % 256];
-        tables[next / 256][next % 256] = before >> 8 ^ tables[0][(before & 255) as usize];
-        next += 1;
-    }
-    tables
-}
-
-/// Continues the CRC-32 `sum` over `bytes`, eight at a time.
-fn crc32(mut sum: u32, bytes: &[u8]) -> u32 {
-    let mut groups = bytes.chunks_exact(8);
-    for group in &mut groups {
-        let [a, b, c, d] = sum.to_le_bytes();
-        let mixed = [group[0] ^ a, group[1] ^ b, group[2] ^ c, group[3] ^ d];
-        sum = 0;
-        for (place, byte) in mixed.iter().chain(&group[4..]).enumerate() {
-            sum ^= TABLES[7 - place][usize::from(*byte)];
-        }
-    }
-    for byte in groups.remainder() {
-        sum = sum >> 8 ^ TABLES[0][usize::from(sum as u8 ^ byte)];
-    }
-    sum
-}
-
 #[cfg(test)]
 mod tests {
     use std::process::Command;
 
     use super::*;
-
-    #[test]
-    fn the_checksum_is_that_of_the_format() {
-        assert_eq!(!crc32(!0, b""), 0);
-        assert_eq!(!crc32(!0, b"123456789"), 0xcbf4_3926);
-        assert_eq!(!crc32(!0, &[0; 32]), 0x190a_55ad);
-    }
 
     #[test]
     fn gunzip_gives_back_every_byte_across_blocks() {
