@@ -261,7 +261,9 @@ class Platforms(ApplicationTest):
         ]:
             with self.subTest(stage):
                 self.write("Dockerfile", f"{stage}\n")
-                self.assertIn("has version 1.90, not 1.89", self.cairn("pin", *self.site()))
+                # For gcc, both versions are of one series.
+                is_asked = "has version 1.90, not 1.89" in self.cairn("pin", *self.site())
+                self.assertEqual(is_asked, pallet != "pallet/gcc-dev")
                 self.assertIn(f"/{pallet}:", self.read("Dockerfile"))
                 self.assertNotIn("rustup", self.read("Dockerfile"))
 
