@@ -18,6 +18,8 @@ pub const MAX_BYTES: u64 = 4 << 30;
 /// How the message about a silent server begins.
 pub const NO_ANSWER: &str = "no answer for";
 
+/// Less than so many bytes of input and output, or 256 times as many of memory, is only a program's own timers.
+const SIGN_OF_LIFE: u64 = 4096;
 /// A registry hashes an upload before it answers, at no less than this many bytes a second.
 const HASHING_RATE: u64 = 16 << 20;
 
@@ -46,8 +48,8 @@ fn watch_for(
         // Without the counters, a busy program would pass for a silent one.
         let Some(written) = total(&processes, "io", "wchar:") else { continue };
         let memory = total(&processes, "status", "VmHWM:").unwrap_or(0) << 10;
-        let activity = written + memory + total(&processes, "io", "rchar:").unwrap_or(0);
-        if activity != last {
+        let activity = written + memory / 256 + total(&processes, "io", "rchar:").unwrap_or(0);
+        if activity.abs_diff(last) >= SIGN_OF_LIFE {
             (last, since) = (activity, Instant::now());
         }
         let reason = if written > limit || memory > MAX_BYTES {
@@ -99,6 +101,8 @@ mod tests {
     #[test]
     fn a_program_is_ended_when_its_helper_is_silent_or_never_stops() {
         assert_eq!(said(0, "sleep 600; true"), (None, "no answer for 0 seconds".to_owned()));
+        let ticking = "while echo; do i=0; while [ $((i += 1)) -lt 20000 ]; do :; done; done";
+        assert_eq!(said(1, ticking), (None, "no answer for 1 seconds".to_owned()));
         assert_eq!(said(600, "yes >/dev/null; true"), (None, "more than 1048576 bytes: refused".to_owned()));
         assert_eq!(said(600, "echo why >&2; exit 3"), (Some(3), "why\n".to_owned()));
     }
