@@ -60,3 +60,43 @@ fn normalised(value: Value) -> Value {
         other => other,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn review() -> String {
+        format!(
+            r#"{{"cairn":{{"type":"review","name":"core/a","definition":"{}","timestamp":1}}}}"#,
+            Digest::of(b"")
+        )
+    }
+
+    #[test]
+    fn a_snapshot_keeps_the_bytes_that_clients_remember_it_by() {
+        let hash = Digest::of(b"");
+        let text = format!(
+            r#"{{"cairn":{{"type":"snapshot","number":1,"created":2,"expires":3,"entries":[{{"name":"core/a","version":"\u003c\u003e\u0026\u2028\u2029é\"\\/","definition":"{hash}","platform":"p","image":"{hash}"}}],"objections":[{{"definition":"{hash}","platform":"p","person":"ada","statement":"{hash}"}}]}}}}"#
+        );
+        for spelling in [
+            text.clone(),
+            text.replace(r"\u003c", "<"),
+            text.replace(r#""number":1,"created":2"#, r#""created":2, "number":1"#),
+        ] {
+            assert_eq!(parse(spelling.as_bytes()).expect("a snapshot").to_bytes(), text.as_bytes());
+        }
+    }
+
+    #[test]
+    fn forms_that_only_serde_would_read_are_refused() {
+        let set = |entry: &str| format!(r#"{{"cairn":{{"type":"set","statements":[{entry}]}}}}"#);
+        assert!(parse(set(&review()).as_bytes()).is_ok());
+        for text in [
+            set(&review().replace(r#""review""#, "1")),
+            review().replace("}}", r#"},"critical":null}"#),
+            format!(r#"{{"cairn":["review","core/a","{}",1]}}"#, Digest::of(b"")),
+        ] {
+            assert!(parse(text.as_bytes()).is_err(), "{text}");
+        }
+    }
+}

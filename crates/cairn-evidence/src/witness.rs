@@ -141,10 +141,10 @@ impl Required {
     /// Why the image does not pass, if this person has not reproduced it or one below it. The lowest is named.
     pub fn fault(&self, gate: &Gate, verdict: &Verdict) -> Option<String> {
         let all = verdict.with_all_below();
-        let missing = all
+        let mut missing = all
             .iter()
             .filter_map(|one| one.about.as_ref().filter(|about| !self.has_reproduced(gate, one, about)));
-        let Question { name, image, .. } = missing.last()?;
+        let Question { name, image, .. } = missing.next_back()?;
         Some(format!("{} has not reproduced {name} {image}", self.name))
     }
 

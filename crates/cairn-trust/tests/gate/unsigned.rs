@@ -46,7 +46,7 @@ fn history(seed: usize) -> [(Team, Vec<Subject>); 2] {
         base.release(number);
         below.extend(base.subjects());
         let pinned = format!("FROM base.example/{TOP}@{} AS package", image(&word("top")));
-        let text = if number == 3 && seed % 3 == 0 { SCRATCH } else { &pinned };
+        let text = if number == 3 && seed.is_multiple_of(3) { SCRATCH } else { &pinned };
         app.add(APP, &format!("{text}\nLABEL version={number}"), &word("app"));
         app.release(number);
         above.extend(app.subjects());
@@ -90,7 +90,7 @@ fn no_verdict_improves_when_an_unsigned_file_is_deleted_truncated_or_swapped() {
 
         let (base, released) = &teams[0];
         let victim = &released[choose(seed, "victim", 4)];
-        let _ = if seed % 2 == 0 { base.withdraw("eve", victim) } else { base.dispute(victim) };
+        let _ = if seed.is_multiple_of(2) { base.withdraw("eve", victim) } else { base.dispute(victim) };
         let sites = publish(&teams, seed % 4 == 3);
         let before = ranks(&teams, &sites);
         assert_ne!(before, honest, "history {seed} has no bad news to hide");
