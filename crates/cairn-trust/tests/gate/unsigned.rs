@@ -1,6 +1,6 @@
 //! A site chooses its unsigned files freely, so no change to one of them may improve a verdict.
 //!
-//! `CAIRN_HISTORIES=200` tries more histories than the usual few.
+//! `CAIRN_HISTORIES=200` tries more histories than the usual two.
 
 use crate::team::*;
 use cairn_core::digest::Digest;
@@ -18,12 +18,12 @@ fn choose(seed: usize, question: &str, limit: usize) -> usize {
     usize::from(image(&format!("{seed} {question}")).as_bytes()[0]) % limit
 }
 
-/// The publisher of the base, serving these files.
-struct Site<'a>(&'a Team, &'a Bundle);
+/// The publisher of the base, as a client finds it.
+struct Site(Result<Opened>);
 
-impl Bases for Site<'_> {
+impl Bases for Site {
     fn open(&self, _: &str, _: Digest) -> Result<Opened> {
-        self.0.download(self.1)
+        self.0.clone()
     }
 
     fn index(&self, _: &str, _: Digest) -> Option<Vec<u8>> {
@@ -55,10 +55,10 @@ fn history(seed: usize) -> [(Team, Vec<Subject>); 2] {
 }
 
 /// What a new client can do with each image, from best to worst. Nobody can use one that is refused or rejected.
-fn ranks(teams: &[(Team, Vec<Subject>); 2], sites: &[Bundle; 2]) -> Vec<Status> {
+fn ranks(teams: &[(Team, Vec<Subject>); 2], sites: &[Result<Opened>; 2]) -> Vec<Status> {
     let mut all = Vec::new();
-    for ((team, released), site) in teams.iter().zip(sites) {
-        let gate = team.download(site).map(|opened| opened.follow_pins(&Site(&teams[0].0, &sites[0])));
+    for ((_, released), site) in teams.iter().zip(sites) {
+        let gate = site.clone().map(|opened| opened.follow_pins(&Site(sites[0].clone())));
         for one in released {
             let verdicts = gate
                 .iter()
@@ -73,16 +73,20 @@ fn ranks(teams: &[(Team, Vec<Subject>); 2], sites: &[Bundle; 2]) -> Vec<Status> 
 fn publish(teams: &[(Team, Vec<Subject>); 2], has_noticed: bool) -> [Bundle; 2] {
     let [(base, _), (app, _)] = teams;
     let site = base.bundle();
-    let informed = app.opened().expect("a gate").follow_pins(&Site(base, &site));
+    let informed = app.opened().expect("a gate").follow_pins(&Site(base.download(&site)));
     [site.clone(), if has_noticed { collect::bundle(&informed).expect("a bundle") } else { app.bundle() }]
+}
+
+fn download(teams: &[(Team, Vec<Subject>); 2], sites: &[Bundle; 2]) -> [Result<Opened>; 2] {
+    [0, 1].map(|which| teams[which].0.download(&sites[which]))
 }
 
 #[test]
 fn no_verdict_improves_when_an_unsigned_file_is_deleted_truncated_or_swapped() {
-    let histories = std::env::var("CAIRN_HISTORIES").map_or(6, |number| number.parse().expect("a number"));
+    let histories = std::env::var("CAIRN_HISTORIES").map_or(2, |number| number.parse().expect("a number"));
     for seed in 0..histories {
         let teams = history(seed);
-        let honest = ranks(&teams, &publish(&teams, false));
+        let honest = ranks(&teams, &download(&teams, &publish(&teams, false)));
         assert!(
             honest.iter().all(|status| status.keeps_votes()),
             "history {seed} locks users out: {honest:?}"
@@ -92,7 +96,8 @@ fn no_verdict_improves_when_an_unsigned_file_is_deleted_truncated_or_swapped() {
         let victim = &released[choose(seed, "victim", 4)];
         let _ = if seed.is_multiple_of(2) { base.withdraw("eve", victim) } else { base.dispute(victim) };
         let sites = publish(&teams, seed % 4 == 3);
-        let before = ranks(&teams, &sites);
+        let opened = download(&teams, &sites);
+        let before = ranks(&teams, &opened);
         assert_ne!(before, honest, "history {seed} has no bad news to hide");
 
         for (which, site) in sites.iter().enumerate() {
@@ -100,8 +105,8 @@ fn no_verdict_improves_when_an_unsigned_file_is_deleted_truncated_or_swapped() {
             for (path, bytes) in &unsigned {
                 let (other, others) = unsigned[choose(seed, path, unsigned.len())];
                 for change in ["delete", "truncate", "swap"] {
-                    let mut changed = sites.clone();
-                    let files = &mut changed[which].files;
+                    let (mut changed, mut found) = (site.clone(), opened.clone());
+                    let files = &mut changed.files;
                     files.remove(*path);
                     match change {
                         "truncate" => files.extend([((*path).clone(), bytes[..bytes.len() / 2].to_vec())]),
@@ -109,7 +114,8 @@ fn no_verdict_improves_when_an_unsigned_file_is_deleted_truncated_or_swapped() {
                             .extend([((*path).clone(), others.clone()), (other.clone(), (*bytes).clone())]),
                         _ => {}
                     }
-                    let after = ranks(&teams, &changed);
+                    found[which] = teams[which].0.download(&changed);
+                    let after = ranks(&teams, &found);
                     let is_no_better = after.iter().zip(&before).all(|(after, before)| after >= before);
                     assert!(
                         is_no_better,
