@@ -45,7 +45,7 @@ pub enum View {
     Json,
     Nothing,
     Moving(live::Live),
-    Lines(plain::Plain),
+    Lines(Box<plain::Plain>),
 }
 
 impl Output {
@@ -82,7 +82,7 @@ impl Output {
         } else if self.live {
             View::Moving(live::Live::new(self.colours, estimator))
         } else {
-            View::Lines(plain::Plain::new(estimator))
+            View::Lines(Box::new(plain::Plain::new(estimator)))
         }
     }
 
