@@ -80,8 +80,10 @@ class Clients(unittest.TestCase):
         world.cairn("ada", "policy", "propose", "--threshold=1")
         world.cairn("ada", "policy", "sign")
         settings.write_text(f'download = "https://a.example/get"\nusage."{TOP}" = "start {{image}}"\n')
+        settings.write_text(settings.read_text() + 'manual = "https://a.example/{package}.html"\n')
         image = self.release(BASE, "2")
         for page, text in [
+            (TOP, f'href="https://a.example/{TOP}.html"'),
             (BASE, "Follows version 1. Its own definition changed."),
             (TOP, f"Built with a new image of {BASE}.</li>"),
             (TOP, f"start images.example/{TOP}@{image}"),
