@@ -96,11 +96,39 @@ jobs:
     with:
       task: catalogue
 
-  pages:
+  # This runs the checkout's code, so it gets no permission to write.
+  manual:
     needs: catalogue
     if: ${{ !cancelled() && needs.catalogue.outputs.site == 'true' }}
     runs-on: ubuntu-24.04
     permissions:
+      contents: read
+    outputs:
+      rendered: ${{ steps.render.outputs.rendered }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Render the manual, if this tree has one
+        id: render
+        run: |
+          [ -x tools/manual ] || exit 0
+          cargo install --locked mdbook --version 0.5.2
+          tools/manual "$RUNNER_TEMP/manual" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA"
+          echo rendered=true >>"$GITHUB_OUTPUT"
+      - if: steps.render.outputs.rendered == 'true'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: manual
+          path: ${{ runner.temp }}/manual
+          retention-days: 7
+
+  pages:
+    needs: [catalogue, manual]
+    if: ${{ !cancelled() && needs.catalogue.outputs.site == 'true' }}
+    runs-on: ubuntu-24.04
+    permissions:
+      actions: read
       pages: write
       id-token: write
     environment: github-pages
@@ -116,5 +144,20 @@ jobs:
           else
             echo "::notice::To serve the catalogue, choose GitHub Actions as the source under Settings, Pages."
           fi
+      - name: Put the manual beside the catalogue
+        if: needs.manual.outputs.rendered == 'true'
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh run download "$GITHUB_RUN_ID" --repo "$GITHUB_REPOSITORY" --name github-pages
+          gh run download "$GITHUB_RUN_ID" --repo "$GITHUB_REPOSITORY" --name manual --dir manual
+          tar --append --file artifact.tar ./manual
+      - if: needs.manual.outputs.rendered == 'true'
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: github-pages
+          path: artifact.tar
+          overwrite: true
+          retention-days: 7
       - if: steps.pages.outputs.on == 'true'
         uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
