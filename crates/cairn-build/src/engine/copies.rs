@@ -68,9 +68,10 @@ impl Build<'_> {
             undated: &self.undated(at, from.as_ref()),
         };
         let mut from = self.view_of(from.as_ref())?;
-        // For Docker, these two are directories that have just been written.
-        from.is_undated = matches!(&op.from, CopyFrom::Image(ImageRef::Digest { name, .. })
-            if name == "directory" || self.package.source.is_lock(name));
+        // For Docker, a directory and a lock file's mount are files that have just been written. The second build of
+        // `reproduce` reads no lock file, and knows its mount only as a context that is pinned under its own name.
+        from.is_undated = matches!(&op.from, CopyFrom::Image(ImageRef::Digest { name, digest })
+            if name == "directory" || self.package.source.recipe.contexts.get(name) == Some(&format!("{name}@{digest}")));
         let nothing = self.package.engine.trees.nothing();
         let key = self.dated(finish(key, at, op.unpack));
         self.produce(at, key, files, |build, root| {
