@@ -90,7 +90,7 @@ pub struct Plan {
     pub disk_order: bool,
 
     pub cpus: u32,
-    /// The nice value of init and the command, if it is not the caller's.
+    /// The nice value of init and the command, if it is above 0.
     pub nice: Option<i32>,
     pub grace_ms: u32,
     pub processes: u32,
@@ -203,7 +203,7 @@ impl Plan {
             reversed_directories: request.conditions.reversed_directories,
             disk_order: request.conditions.disk_order && !request.conditions.reversed_directories,
             cpus: request.cpus,
-            nice: request.limits.is_background.then(priority::background),
+            nice: priority::lowered(request.limits.is_background),
             grace_ms: request.limits.grace_ms,
             processes: request.limits.processes,
             stacks: [vec![0; STACK], vec![0; STACK / 4]],

@@ -11,10 +11,11 @@ use crate::text::Text;
 
 const LOWEST_PRIORITY: i32 = 19;
 
-/// The nice value for a background run. It gets about a tenth of a busy CPU, which is still enough for the configure
-/// tests that have a time limit.
-pub fn background() -> i32 {
-    (rustix::process::getpriority_process(None).unwrap_or(0) + 10).clamp(0, LOWEST_PRIORITY)
+/// The nice value of a run, unless it is the default. In the background it gets about a tenth of a busy CPU, which is
+/// still enough for the configure tests that have a time limit.
+pub fn lowered(is_background: bool) -> Option<i32> {
+    let nice = rustix::process::getpriority_process(None).unwrap_or(0) + if is_background { 10 } else { 0 };
+    (nice > 0).then_some(nice.min(LOWEST_PRIORITY))
 }
 
 /// Many kernels divide time among sessions first, and the command `pid` has a session of its own. Others lack the file.
