@@ -90,7 +90,7 @@ pub struct Plan {
     pub disk_order: bool,
 
     pub cpus: u32,
-    /// The nice value of init and the command, if it is above 0.
+    /// The nice value of init and the command, unless they keep the default.
     pub nice: Option<i32>,
     pub grace_ms: u32,
     pub processes: u32,

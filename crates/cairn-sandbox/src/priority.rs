@@ -15,7 +15,7 @@ const LOWEST_PRIORITY: i32 = 19;
 /// still enough for the configure tests that have a time limit.
 pub fn lowered(is_background: bool) -> Option<i32> {
     let nice = rustix::process::getpriority_process(None).unwrap_or(0) + if is_background { 10 } else { 0 };
-    (nice > 0).then_some(nice.min(LOWEST_PRIORITY))
+    (is_background || nice > 0).then_some(nice.clamp(0, LOWEST_PRIORITY))
 }
 
 /// Many kernels divide time among sessions first, and the command `pid` has a session of its own. Others lack the file.
