@@ -175,7 +175,8 @@ impl Sites {
             let own = findings.iter().find(|(place, _)| is_it(place)).map(|(_, finding)| finding);
             let platforms = platforms_to_send(gate, receipt, own);
             let site = self.sites.iter().find(|site| is_it(&site.place));
-            if !platforms.is_empty() && site.is_some_and(|site| site.needs_signatures_now(gate)) {
+            let can_send = receipt.route != Route::Publish || publish::team(workspace.root()?, gate).is_ok();
+            if can_send && !platforms.is_empty() && site.is_some_and(|site| site.needs_signatures_now(gate)) {
                 // Signatures need no build. What is left shows in the next status.
                 commands.insert(0, cairn(gate.platform(), &receipt.arguments()));
                 continue;
