@@ -8,12 +8,14 @@ use crate::expiry;
 use crate::freshness::Candidate;
 use crate::gate::Gate;
 use crate::history::History;
+use crate::inputs;
 use crate::judge::Judge;
 use crate::people::Key;
 use crate::quorum::Question;
 use crate::roots::SeenSnapshot;
 use crate::statement::{Entry, Statement};
 use crate::verdict::Status;
+use cairn_core::atomic::write_whole;
 use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -74,6 +76,19 @@ pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
         }
         _ => Ok(()),
     }
+}
+
+/// Copies into the tree the texts of released definitions that it has lost, without which users would be refused
+/// those images. A text is named by its hash, so the destination need not be trusted. Returns whether there were any.
+pub fn restore_definitions(published: &Evidence, gate: &Gate) -> Result<bool> {
+    let Ok(judge) = gate.judge() else { return Ok(false) };
+    let released = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
+    let lost = released.map(|entry| entry.definition).filter(|one| !judge.trust.texts.contains_key(one));
+    let found = BTreeMap::from_iter(lost.filter_map(|one| Some((one, published.text(&one)?))));
+    for (definition, text) in &found {
+        write_whole(&judge.trust.evidence.path(&inputs::path(definition)), text.as_bytes())?;
+    }
+    Ok(!found.is_empty())
 }
 
 /// Whether the publication lacks a dispute or a withdrawal, or a statement that ends one.

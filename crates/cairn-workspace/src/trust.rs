@@ -52,6 +52,10 @@ impl Workspace {
     /// knows the bad news there. If the tree would lock users out, it may carry only what cannot wait.
     pub fn catch_up(&self, mut gate: Gate, published: &Evidence) -> Result<Gate> {
         destination::check(published, &gate)?;
+        if destination::restore_definitions(published, &gate)? {
+            self.ui.note("Files in signatures/definitions/ were restored from the destination; commit them.");
+            gate = self.gate()?;
+        }
         if gate.judge().map_or(Ok(false), |judge| judge.learn(published))? {
             self.ui.warn(
                 "the destination has disputes or withdrawals that this tree lacks; they stay published",
