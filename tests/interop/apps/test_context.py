@@ -72,6 +72,7 @@ class Context(ApplicationTest):
         self.write(".gitignore", "notes")
         self.write("notes", "To do")
         self.write(".dockerignore", ".git")
+        self.write("cairn.toml", "")
         self.call("sh", "-c", "git init -q && git add .")
         for command in ["build", "--update"], ["reproduce", "--with=none"], ["lint"]:
             self.assertIn("no clone can repeat it: notes.", self.cairn(*command, "."))

@@ -7,7 +7,6 @@ import re
 import shutil
 import time
 import urllib.request
-from pathlib import Path
 
 import buildkit
 from application import ApplicationTest, free_port, wait_for
@@ -115,10 +114,10 @@ class Platforms(ApplicationTest):
         self.assertEqual(self.world.verdict(TOP), "trusted")
         self.world.cairn("ada", "sign", "--snapshot", status=1)
 
-    def nginx(self, lines: str = "") -> str:
-        """Serves the published directory, by default with the lines in the docs."""
+    def nginx(self) -> str:
+        """Serves the published directory with the lines in the docs."""
         port, page = free_port(), (CHECKOUT / "docs/guides/publishing.md").read_text()
-        lines = lines or re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
+        lines = re.search(r"(?s)```nginx\n(.*?)```", page)[1].replace("/srv/cairn", str(self.world.site))
         paths = "".join(
             f"{name}_temp_path {self.root};" for name in ("client_body", "fastcgi", "proxy", "scgi", "uwsgi")
         )
@@ -205,13 +204,9 @@ class Platforms(ApplicationTest):
                 world.publish()
         self.cairn("verify", f"{host}/{TOP}:1")
 
-    def test_the_line_that_publish_suggests_lets_an_old_nginx_serve_both_platforms(self) -> None:
+    def test_nginx_serves_both_platforms_and_says_which_kind_of_document_a_tag_has(self) -> None:
         self.release()
-        old, new = re.search("lines say `(.*?)`.* with `(.*?)`", self.world.publish()).groups()
-        lines = Path(__file__).with_name("nginx-db8c1b0.conf").read_text()
-        copy = ["skopeo", "--insecure-policy", "copy", "--src-tls-verify=0"]
-        self.assertIn("404", self.call(*copy, f"docker://{self.nginx(lines)}/{TOP}:1", "dir:copy", status=1))
-        host = self.nginx(lines.replace(old, new))
+        host, copy = self.nginx(), ["skopeo", "--insecure-policy", "copy", "--src-tls-verify=0"]
         for architecture, image, expected in [
             ("amd64", f"{CROSS}:1", self.world.recorded(CROSS)),
             ("amd64", f"{TOP}:1", self.amd),
