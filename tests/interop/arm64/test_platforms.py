@@ -206,6 +206,7 @@ class Platforms(ApplicationTest):
 
     def test_nginx_serves_both_platforms_and_says_which_kind_of_document_a_tag_has(self) -> None:
         self.release()
+        self.world.publish()
         host, copy = self.nginx(), ["skopeo", "--insecure-policy", "copy", "--src-tls-verify=0"]
         for architecture, image, expected in [
             ("amd64", f"{CROSS}:1", self.world.recorded(CROSS)),

@@ -46,8 +46,7 @@ check "so does cairn" "$cairn" fetch user/tool
 unexplained() { "$cairn" lint crates/tool 2>&1 | grep -o '[^ ]*: a program'; }
 printf '%s  for tests\n' tests '*/tests' >packages/crates/tool/opaque
 check_equal "one reason does not excuse all crates" 'part-1.0.0/tests/program: a program' "$(unexplained)"
-check_equal "but it only warns, as released trees have such lines" 2 \
-    "$("$cairn" lint crates/tool 2>&1 | grep -c '^Warning.*opaque')"
+check_status "so lint fails" 1 '\[opaque\]' "$cairn" lint crates/tool
 echo 'part-1.0.0/tests  for tests' >packages/crates/tool/opaque
 check_equal "it excuses the crate that it names" '' "$(unexplained)"
 scans=$(grep -rl tests/program "$CAIRN_HOME/steps")
