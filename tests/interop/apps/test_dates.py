@@ -4,8 +4,8 @@ import io
 import json
 import tarfile
 import time
-
 import tomllib
+
 from application import ApplicationTest
 
 # What the last release without dates recorded for the Dockerfile below.
@@ -16,10 +16,12 @@ class Dates(ApplicationTest):
     def times(self, *options: str) -> set[int]:
         """The times of all entries in the image's layers."""
         self.cairn("build", *options, "-o", self.root / "image.tar", ".")
+        times = set()
         with tarfile.open(self.root / "image.tar") as image:
-            names = json.load(image.extractfile("manifest.json"))[0]["Layers"]
-            layers = [tarfile.open(fileobj=io.BytesIO(image.extractfile(name).read())) for name in names]
-        return {entry.mtime for layer in layers for entry in layer}
+            for name in json.load(image.extractfile("manifest.json"))[0]["Layers"]:
+                with tarfile.open(fileobj=io.BytesIO(image.extractfile(name).read())) as layer:
+                    times.update(entry.mtime for entry in layer)
+        return times
 
     def recorded_date(self) -> int:
         return tomllib.loads(self.read("cairn.toml"))["date"]
