@@ -11,19 +11,15 @@
 //! later may have been used. Nothing is guessed: a deletion that is written in another
 //! way is not seen, and the file wants its line in `opaque`.
 
+use cairn_core::containerfile::expand::{Meter, Rules, expand};
 use cairn_core::containerfile::wildcard::glob;
-use cairn_core::containerfile::{Command, Kind, Recipe, Run};
+use cairn_core::containerfile::{Kind, Recipe};
 
 use crate::scan::BinaryFile;
+use crate::shell::{self, Command, is_in};
 
-/// Programs that only prepare, and words of the shell that start none.
-const PREPARE: [&str; 26] = [
-    "tar", "rm", "find", "cd", "mkdir", "mv", "cp", "ln", "patch", "sed", "echo", "printf", "chmod", "touch",
-    "set", "gzip", "gunzip", "bzip2", "xz", "unzip", "grep", "read", "for", "done", "fi", "exit",
-];
-
-/// Words of the shell that another command follows.
-const BEFORE: [&str; 6] = ["while", "do", "if", "then", "else", "!"];
+/// Programs that only prepare.
+const PREPARE: &str = "tar rm find cd mkdir mv cp ln patch sed echo printf chmod touch set gzip gunzip bzip2 xz unzip grep read exit";
 
 /// What a definition deletes.
 #[derive(Debug, Default)]
@@ -67,22 +63,19 @@ impl Exclusion {
 pub fn deletions(recipe: &Recipe) -> Deletions {
     let (mut removed, mut excluded) = (Vec::new(), Vec::new());
     let lines = recipe.stages.iter().flat_map(|stage| &stage.instructions);
-    let runs = lines.filter_map(|line| match &line.kind {
-        Kind::Run(run) => Some(run),
-        _ => None,
+    let commands = lines.flat_map(|line| match &line.kind {
+        Kind::Run(run) => shell::commands(recipe, run, line.span.start as usize..line.span.end as usize),
+        _ => Vec::new(),
     });
-    for command in runs.flat_map(commands) {
-        let words: Vec<&str> =
-            command.iter().map(String::as_str).skip_while(|word| BEFORE.contains(word)).collect();
-        let Some((program, arguments)) = words.split_first() else { continue };
-        match program.rsplit('/').next().unwrap_or_default() {
+    for command in commands.map(unquoted).take_while(only_prepares) {
+        let arguments = &Vec::from_iter(command.arguments());
+        match command.program() {
             "rm" => {
                 removed.extend(arguments.iter().filter(|word| !word.starts_with('-')).map(|word| tidy(word)))
             }
             "tar" => excluded.extend(exclusions(arguments)),
             "find" => removed.extend(deleted(arguments)),
-            other if PREPARE.contains(&other) => {}
-            _ => break,
+            _ => {}
         }
     }
     let is_known = |pattern: &String| !pattern.is_empty() && !pattern.contains('$');
@@ -92,47 +85,26 @@ pub fn deletions(recipe: &Recipe) -> Deletions {
     }
 }
 
-/// The commands of a RUN as words without their quotes.
-fn commands(run: &Run) -> Vec<Vec<String>> {
-    let mut scripts: Vec<&str> = run.heredocs.iter().map(|doc| doc.content.text.as_str()).collect();
-    match &run.command {
-        Command::Exec(argv) => return vec![argv.clone()],
-        Command::Shell(text) if scripts.is_empty() => scripts.push(text),
-        Command::Shell(_) => {}
+/// Variables stay as they are written.
+fn unquoted(mut command: Command) -> Command {
+    let rules = Rules { keep_unset: true, ..Rules::word('\\') };
+    for word in &mut command.words {
+        word.value = expand(&word.raw, rules, &Meter::default(), &mut |_| None).unwrap_or(word.raw.clone());
     }
-    scripts.into_iter().flat_map(split).collect()
+    command
 }
 
-/// Splits a script at what parts commands; quoted characters part nothing.
-fn split(script: &str) -> Vec<Vec<String>> {
-    let mut commands = vec![vec![]];
-    let mut word: Option<String> = None;
-    let mut quote: Option<char> = None;
-    let mut chars = script.chars().peekable();
-    while let Some(c) = chars.next() {
-        let ends = quote.is_none() && matches!(c, '\n' | ';' | '&' | '|' | '(' | ')' | ' ' | '\t');
-        if ends {
-            let last = commands.last_mut().expect("there is always one");
-            last.extend(word.take());
-            if !matches!(c, ' ' | '\t') && !last.is_empty() {
-                commands.push(vec![]);
-            }
-            continue;
-        }
-        match (c, quote) {
-            ('\\', None) if chars.peek() == Some(&'\n') => drop(chars.next()),
-            ('\\', None | Some('"')) => word.get_or_insert_default().extend(chars.next()),
-            ('"' | '\'', None) => {
-                quote = Some(c);
-                word.get_or_insert_default();
-            }
-            (c, Some(open)) if c == open => quote = None,
-            _ => word.get_or_insert_default().push(c),
-        }
-    }
-    commands.last_mut().expect("there is always one").extend(word);
-    commands.retain(|command| !command.is_empty());
-    commands
+fn only_prepares(command: &Command) -> bool {
+    // The head of a `for` loop, and the redirection after a loop, start no program.
+    let is_loop = command.is_nested && (command.words.is_empty() || command.arguments().next() == Some("in"));
+    let mut substituted = command.words.iter().flat_map(|word| word.raw.split("$(").skip(1));
+    (is_loop || is_in(PREPARE, command.program()))
+        && command.assignments.is_empty()
+        && substituted.all(|script| {
+            script
+                .split(['|', ';', '&'])
+                .all(|part| is_in(PREPARE, part.split_whitespace().next().unwrap_or_default()))
+        })
 }
 
 /// `--exclude=PATTERN` and `--exclude PATTERN`: names in the archive, with its directory.
@@ -229,6 +201,9 @@ mod tests {
             ("[\"/bin/rm\", \"a\"]", &["a"]),
             ("grep CVE s | while read -r x; do patch -i $x || exit 1; done; rm a", &["a"]),
             ("for x in a b; do make $x; done; rm a", &[]),
+            ("for x in a b; do patch -i $x; done; rm a # and b", &["a"]),
+            ("X=$(make); rm a", &[]),
+            ("echo \"$(grep a b | make)\"; rm a", &[]),
         ];
         for (run, want) in table {
             assert_eq!(found(run), *want, "{run}");

@@ -25,6 +25,7 @@ pub mod opaque;
 mod packager;
 pub mod provenance;
 pub mod scan;
+pub mod shell;
 pub mod update;
 mod variant;
 mod version;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::is_in;
-use super::shell::{Command, Token};
+use cairn_packaging::shell::{Command, Token};
 
 /// Each option is `LETTER:NAME`, with `=` if it has a value. Either part may be empty.
 const USERADD: &str = "u:uid= g:gid= G:groups= d:home= :home-dir= s:shell= c:comment= r:system m:create-home \

@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
-use std::path::Path;
 
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -25,6 +24,7 @@ use cairn_client::publishers::Publishers;
 use cairn_client::settings::Settings;
 use cairn_client::verdicts;
 
+#[derive(Default)]
 pub struct Catalogue {
     /// What the names of its images begin with.
     pub address: String,
@@ -33,8 +33,8 @@ pub struct Catalogue {
     pub root: Option<Digest>,
     /// Each package's image and tag.
     pub images: BTreeMap<Name, (Digest, String)>,
-    gate: Option<Gate>,
-    package_names: OnceCell<String>,
+    pub(crate) gate: Option<Gate>,
+    pub(crate) package_names: OnceCell<String>,
 }
 
 impl Catalogue {
@@ -64,7 +64,11 @@ impl Catalogue {
                 _ if has_signers && hint.is_some() => return Catalogue::open(from, address, hint, None),
                 _ if has_signers => return Err(Publisher::new(&from.state, address).unknown()),
                 Ok(listing) => {
-                    let catalogue = Catalogue::unsigned(address, latest(&listing, from.platform));
+                    let catalogue = Catalogue {
+                        address: address.to_owned(),
+                        images: latest(&listing, from.platform),
+                        ..Catalogue::default()
+                    };
                     return Ok(catalogue.with_indexes(from, &listing));
                 }
                 Err(why) => failure = failure.cause(format!("{place}: {why}")),
@@ -95,12 +99,13 @@ impl Catalogue {
     }
 
     /// What a package tree records, under the name that it signs.
-    pub fn of_tree(gate: Gate, root: &Path) -> Catalogue {
+    fn of_tree(workspace: &Workspace) -> Option<Catalogue> {
+        let (gate, root) = (workspace.gate().ok()?, workspace.root().ok()?);
         let address = gate
             .judge()
             .map_or("localhost".to_owned(), |judge| pins::address(&judge.trust.policy.repository));
         let package_names = read_text(root, PACKAGE_NAMES).ok().flatten().unwrap_or_default();
-        Catalogue { package_names: package_names.into(), ..Catalogue::of(&address, gate) }
+        Some(Catalogue { package_names: package_names.into(), ..Catalogue::of(&address, gate) })
     }
 
     fn of(address: &str, gate: Gate) -> Catalogue {
@@ -108,17 +113,12 @@ impl Catalogue {
             .subjects()
             .iter()
             .filter_map(|one| Some((one.name.clone(), (one.image?, layout::tag(&one.version)))));
-        let unsigned = Catalogue::unsigned(address, images.collect());
         let root = gate.judge().ok().map(|judge| judge.trust.known.digest);
-        Catalogue { root, gate: Some(gate), ..unsigned }
-    }
-
-    pub(crate) fn unsigned(address: &str, images: BTreeMap<Name, (Digest, String)>) -> Catalogue {
         Catalogue {
             address: address.to_owned(),
-            root: None,
-            images,
-            gate: None,
+            root,
+            images: images.collect(),
+            gate: Some(gate),
             package_names: OnceCell::new(),
         }
     }
@@ -201,58 +201,44 @@ impl Catalogue {
     }
 }
 
-/// Finds the publishers for a Dockerfile.
-pub struct CatalogueSearch<'a> {
-    pub from: &'a Publishers<'a>,
-    pub settings: &'a Settings,
-    /// The fingerprint for the first publisher.
-    pub root: Option<Digest>,
-    /// The user has named the first mirror as the publisher to move to.
-    pub is_explicit: bool,
-    /// The package tree on this machine, if there is one.
-    pub at_hand: &'a dyn Fn() -> Option<Catalogue>,
-}
-
-impl CatalogueSearch<'_> {
-    /// At least one: first the publisher for new pins, then the other recorded ones that the file uses.
-    pub fn all(&self, is_used: &dyn Fn(&str) -> bool) -> Result<Vec<Catalogue>> {
-        let recorded = &self.settings.publishers;
-        let mut choices: Vec<String> = match self.from.mirrors.first() {
-            Some(place) if self.is_explicit || recorded.is_empty() => Catalogue::addresses(self.from, place),
-            // Otherwise a mirror only serves the publishers that are recorded.
-            _ => recorded.keys().cloned().collect(),
-        };
-        choices.sort_by_key(|address| !is_used(address) || address == "localhost");
-        let first = match choices.first() {
-            Some(address) => self.open(address, self.root)?,
-            None => self.tree()?,
-        };
-        let others = recorded
-            .keys()
-            .filter(|address| **address != first.address && *address != "localhost" && is_used(address));
-        let others: Vec<_> = others.map(|address| self.open(address, None)).collect();
-        std::iter::once(Ok(first)).chain(others).collect()
-    }
-
-    fn open(&self, address: &str, given: Option<Digest>) -> Result<Catalogue> {
-        let root = given.or(self.settings.publishers.get(address).copied().flatten());
-        match root {
-            Some(_) => Catalogue::open(self.from, address, root, None),
-            None if self.from.places(address).is_empty() => self.tree(),
-            None => Catalogue::open(self.from, address, None, (self.at_hand)().and_then(|tree| tree.root)),
-        }
-    }
-
-    fn tree(&self) -> Result<Catalogue> {
-        let missing = || {
+/// The publishers for a Dockerfile with these settings. There is at least one: first the publisher for new pins, then
+/// the other recorded ones that the file uses.
+pub fn search(
+    workspace: &Workspace,
+    from: &Publishers<'_>,
+    site: &SiteOptions,
+    settings: &Settings,
+    is_used: &dyn Fn(&str) -> bool,
+) -> Result<Vec<Catalogue>> {
+    let (recorded, fingerprint) = (&settings.publishers, site.fingerprint()?);
+    let tree = || {
+        // A fingerprint is that of a publisher, so the tree must not answer instead.
+        let tree = if fingerprint.is_none() { Catalogue::of_tree(workspace) } else { None };
+        tree.ok_or_else(|| {
             Failure::usage("no image publisher is configured").hint("add --from ADDRESS --root FINGERPRINT")
-        };
-        match self.root {
-            // A fingerprint is that of a publisher, so the tree must not answer instead.
-            Some(_) => Err(missing()),
-            None => (self.at_hand)().ok_or_else(missing),
+        })
+    };
+    let open = |address: &str, given: Option<Digest>| match given.or(recorded.get(address).copied().flatten())
+    {
+        None if from.places(address).is_empty() => tree(),
+        None => {
+            Catalogue::open(from, address, None, Catalogue::of_tree(workspace).and_then(|tree| tree.root))
+        }
+        root => Catalogue::open(from, address, root, None),
+    };
+    let choices = match from.mirrors.first() {
+        Some(place) if !site.from.is_empty() || recorded.is_empty() => Catalogue::addresses(from, place),
+        // Unless the user has named it, a mirror only serves the publishers that are recorded.
+        _ => recorded.keys().cloned().collect(),
+    };
+    let best = choices.iter().min_by_key(|address| !is_used(address) || *address == "localhost");
+    let mut all = vec![best.map_or_else(tree, |address| open(address, fingerprint))?];
+    for address in recorded.keys() {
+        if *address != all[0].address && address != "localhost" && is_used(address) {
+            all.push(open(address, None)?);
         }
     }
+    Ok(all)
 }
 
 /// The images that `index.json` tags as `latest`, each with its other tag.
@@ -275,19 +261,6 @@ fn image_addresses(place: &str, stated: &str) -> Vec<String> {
     // A directory is served at the top of its host, even if its images are below a path.
     let is_top_of_stated = stated.starts_with(&format!("{own}/"));
     if is_url(place) && !is_top_of_stated { vec![own, stated] } else { vec![stated] }
-}
-
-/// The publishers for a Dockerfile with these settings, beginning with the one for new pins.
-pub fn search(
-    workspace: &Workspace,
-    from: &Publishers<'_>,
-    site: &SiteOptions,
-    settings: &Settings,
-    is_used: &dyn Fn(&str) -> bool,
-) -> Result<Vec<Catalogue>> {
-    let at_hand = &|| Some(Catalogue::of_tree(workspace.gate().ok()?, workspace.root().ok()?));
-    CatalogueSearch { from, settings, root: site.fingerprint()?, is_explicit: !site.from.is_empty(), at_hand }
-        .all(is_used)
 }
 
 #[cfg(test)]

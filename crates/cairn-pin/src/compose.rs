@@ -12,14 +12,14 @@ use crate::catalogue::Catalogue;
 use cairn_app::images;
 use cairn_client::publishers::Publishers;
 
-/// The text, and the packages that it pins. The first package that has a command gives the image its settings.
+/// The text, the packages that it pins, and the files that its programs lack. The first package that has a command gives the image its settings.
 pub fn containerfile(
     workspace: &Workspace,
     from: &Publishers<'_>,
     catalogue: &Catalogue,
     names: &[Name],
     unvouched: bool,
-) -> Result<(String, Vec<Name>)> {
+) -> Result<(String, Vec<Name>, Vec<String>)> {
     let pinned = |name: &Name| -> Result<(String, Image)> {
         let (digest, version) = catalogue.current(name, unvouched)?;
         let image = format!("{}:{version}", catalogue.image_name(name));
@@ -36,7 +36,7 @@ pub fn containerfile(
     let mut lines = vec!["FROM scratch".to_owned()];
     lines.extend(parts.iter().map(|(name, _)| format!("COPY --from={name} . /")));
 
-    let mut used = names.to_vec();
+    let (mut used, mut lacking) = (names.to_vec(), Vec::new());
     let musl = catalogue.images.keys().find(|name| name.as_str() == "core/musl");
     let contents = Contents::read(from.store, &whole).map_err(doing("read the images"))?;
     for (file, program) in linkage::missing(&contents, &whole.config).map_err(doing("read the images"))? {
@@ -46,11 +46,11 @@ pub fn containerfile(
                 lines.push(format!("COPY --from={} {file} /lib/", pinned(musl)?.0));
                 used.push(musl.clone());
             }
-            _ => from.report.warn(&format!("{program} needs {file}: add the package that has it")),
+            _ => lacking.push(format!("{program} needs {file}")),
         }
     }
     lines.extend(settings(&whole));
-    Ok((lines.join("\n") + "\n", used))
+    Ok((lines.join("\n") + "\n", used, lacking))
 }
 
 fn settings(image: &Image) -> Vec<String> {

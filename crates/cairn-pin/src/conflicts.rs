@@ -1,6 +1,7 @@
 //! The versions of its language that a project declares it needs.
 
 use cairn_core::json::Value;
+use itertools::Itertools;
 
 use super::project::Project;
 use super::versions;
@@ -39,7 +40,7 @@ impl Project {
             _ if line("ruby ")?.contains(".ruby-version") => {
                 Some(self.files(".ruby-version").pop_first()?.1.trim().trim_start_matches("ruby-").to_owned())
             }
-            _ => Some(line("ruby ")?.split(['"', '\'']).skip(1).step_by(2).collect::<Vec<_>>().join(", ")),
+            _ => Some(line("ruby ")?.split(['"', '\'']).skip(1).step_by(2).join(", ")),
         }
     }
 }

@@ -21,18 +21,17 @@ mod package_names;
 mod pallets;
 mod pinned;
 mod project;
-mod shell;
 mod stage;
 #[cfg(test)]
 pub(crate) mod tests;
 mod versions;
 
-use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
-use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::split_tag;
+use cairn_core::tree::Name;
+use cairn_packaging::shell::is_in;
 use cairn_trust::pins;
 
 use crate::catalogue::Catalogue;
@@ -130,15 +129,13 @@ impl<'a> Pinner<'a> {
         }
         // Settings that record a publisher without signers have accepted that already.
         let is_known_unsigned = self.check && catalogue.root.is_none();
-        let (digest, version) = catalogue.current(&package, self.unvouched || is_known_unsigned)?.clone();
-        let name = catalogue.image_name(&package);
-        let digest = self.beside(cross_base, &name, digest);
+        let new = self.current(catalogue, package, cross_base, self.unvouched || is_known_unsigned)?;
         // A pin that only lacks its tag is not stale.
-        if !self.check || image.digest != Some(digest) {
-            outcome.set(image, &format!("{}:{version}", split_tag(&image.name).0), digest);
+        if !self.check || image.digest != Some(new.digest) {
+            outcome.set(image, &format!("{}:{}", split_tag(&image.name).0, new.version), new.digest);
         }
-        outcome.used.push((catalogue, package.clone()));
-        Ok(Pinned { package, name, digest, version, original: None, contained: OnceCell::new() })
+        outcome.used.push((catalogue, new.package.clone()));
+        Ok(new)
     }
 
     /// Replaces an image from elsewhere with the first publisher's equivalent, if it has one.
@@ -164,21 +161,30 @@ impl<'a> Pinner<'a> {
             None => original::own_name(&image.name).filter(|name| catalogue.has(name)),
         };
         let Some(package) = package else { return Ok(None) };
-        let (digest, version) = catalogue.current(&package, self.unvouched)?.clone();
-        let name = catalogue.image_name(&package);
-        let digest = self.beside(cross_base, &name, digest);
-        outcome.set(image, &format!("{name}:{version}"), digest);
-        outcome.used.push((catalogue, package.clone()));
-        let versioned = original.as_ref().and_then(|old| catalogue.images.get(&old.versioned(&package)));
-        let version = versioned.map_or(version, |(_, version)| version.clone());
-        Ok(Some(Pinned { package, name, digest, version, original, contained: OnceCell::new() }))
+        let new = self.current(catalogue, package, cross_base, self.unvouched)?;
+        outcome.set(image, &format!("{}:{}", new.name, new.version), new.digest);
+        outcome.used.push((catalogue, new.package.clone()));
+        let versioned = original.as_ref().and_then(|old| catalogue.images.get(&old.versioned(&new.package)));
+        let version = versioned.map_or(new.version, |(_, version)| version.clone());
+        Ok(Some(Pinned { version, original, ..new }))
     }
 
-    /// The digest for a package that joins a cross stage. From an index, Docker would copy the target's programs.
-    fn beside(&self, cross_base: Option<&Pinned>, name: &str, digest: Digest) -> Digest {
+    /// A package's current image, for a stage that may cross-compile on `cross_base`.
+    fn current(
+        &self,
+        catalogue: &Catalogue,
+        package: Name,
+        cross_base: Option<&Pinned>,
+        unvouched: bool,
+    ) -> Result<Pinned> {
+        let ((digest, version), name) =
+            (catalogue.current(&package, unvouched)?.clone(), catalogue.image_name(&package));
+        // From an index, Docker would copy the target's programs into such a stage.
         let images = |name: &str, digest| Documents::of(self.from, name).images_in(digest);
         let single = cross_base.filter(|base| images(&base.name, base.digest).is_none());
-        single.and_then(|_| images(name, digest)?.remove(&self.from.platform)).unwrap_or(digest)
+        let digest =
+            single.and_then(|_| images(&name, digest)?.remove(&self.from.platform)).unwrap_or(digest);
+        Ok(Pinned { package, name, digest, version, original: None, contained: Default::default() })
     }
 
     /// Why a plain base image with glibc must stay, although it has a replacement.
@@ -254,9 +260,4 @@ impl<'a> Pinner<'a> {
         outcome.remark(image.range().start, Remark::Warning(warning));
         Ok(())
     }
-}
-
-/// Whether a word is in a list of words that are separated by spaces.
-fn is_in(list: &str, word: &str) -> bool {
-    list.split(' ').any(|listed| listed == word)
 }

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use cairn_core::containerfile::expand::{Meter, Rules, expand};
-use cairn_core::containerfile::{self, Arg, Instruction, Kind, Recipe, Run, Span, Transfer};
+use cairn_core::containerfile::{Arg, Instruction, Kind, Recipe, Span, Transfer};
 
 use super::edits::Edits;
 use super::is_in;
-use super::shell::{Command, Operator, Parser, Token};
+use cairn_packaging::shell::{self, Command, Operator};
 
 /// A longer value counts as unknown, so that variables that double each other cannot fill the memory.
 const MAX_VALUE: usize = 4096;
@@ -76,7 +76,9 @@ impl Line {
         match &instruction.kind {
             Kind::Arg(args) => variables.declare(args, global),
             Kind::Env(pairs) => pairs.iter().for_each(|pair| variables.set(&pair.key.text, &pair.value.text)),
-            Kind::Run(run) => line.commands = evaluate(commands(recipe, run, &line.range), variables.clone()),
+            Kind::Run(run) => {
+                line.commands = evaluate(shell::commands(recipe, run, line.range.clone()), variables.clone())
+            }
             _ => {}
         }
         line
@@ -170,24 +172,6 @@ pub fn places<'a>(text: &'a str, path: &'a str) -> impl Iterator<Item = usize> +
     starts.filter(move |at| {
         !text[..*at].ends_with(is_in_name) && !text[at + path.len()..].starts_with(is_in_name)
     })
-}
-
-fn commands(recipe: &Recipe, run: &Run, line: &Range<usize>) -> Vec<Command> {
-    let parser = Parser::instruction(&recipe.text, line.clone(), recipe.escape);
-    if let containerfile::Command::Exec(arguments) = &run.command {
-        let range = parser.position()..line.end;
-        let token = |word: &String| Token { raw: cairn_core::text::quote(word), ..Token::default() };
-        return vec![Command { range, words: arguments.iter().map(token).collect(), ..Command::default() }];
-    }
-    let outer = parser.commands();
-    if let ([command], [heredoc]) = (&outer[..], &run.heredocs[..]) {
-        let shebang = heredoc.content.text.trim_start().lines().next().filter(|line| line.starts_with("#!"));
-        let interpreter = command.words.first().map(|word| word.raw.as_str()).or(shebang).unwrap_or("sh");
-        if interpreter.split(['/', ' ']).any(|word| is_in("sh ash bash dash", word)) {
-            return Parser::heredoc(&recipe.text, range(heredoc.content.span())).commands();
-        }
-    }
-    outer
 }
 
 fn evaluate(mut commands: Vec<Command>, mut variables: Variables) -> Vec<Command> {

@@ -1,7 +1,7 @@
 //! What a command asks of apk or apt.
 
 use super::is_in;
-use super::shell::{Command, Operator, Token};
+use cairn_packaging::shell::{Command, Operator, Token};
 
 /// Options whose value is the next word.
 const WITH_VALUE: &str = "-o --option -t --virtual --target-release -X --repository --cache-dir";

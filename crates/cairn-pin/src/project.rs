@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::read_text;
+use walkdir::{DirEntry, WalkDir};
 
 use super::line::{Line, places};
 use super::{Document, is_in};
@@ -16,7 +17,7 @@ pub const PYTHON_FILES: &str = "requirements.txt uv.lock poetry.lock pylock.toml
 const RUNS_COMMANDS: &str = "*.sh *.mk Makefile Procfile *compose*.y*ml *.conf";
 
 /// How far the search for a script goes, so that it stays quick in a large repository.
-const MAX_DEPTH: u8 = 3;
+const MAX_DEPTH: usize = 4;
 const MAX_SCRIPT: u64 = 64 << 10;
 
 pub struct Project {
@@ -80,7 +81,14 @@ impl Project {
 
     /// The first script, Makefile or Compose file near the top of the project that uses a path.
     pub fn file_with(&self, path: &str) -> Option<PathBuf> {
-        search(self.roots.last()?, path, MAX_DEPTH)
+        let is_own = |entry: &DirEntry| {
+            !is_in(".git .venv node_modules target vendor", &entry.file_name().to_string_lossy())
+        };
+        let walk = WalkDir::new(self.roots.last()?).min_depth(1).max_depth(MAX_DEPTH).sort_by_file_name();
+        let mut files = walk.into_iter().filter_entry(is_own).flatten();
+        files
+            .find(|file| script_text(file).is_some_and(|text| places(&text, path).next().is_some()))
+            .map(DirEntry::into_path)
     }
 
     /// Whether lock files show that no package has a wheel for one platform. A requirements file does not tell.
@@ -105,16 +113,9 @@ impl Project {
     }
 }
 
-fn search(directory: &Path, path: &str, depth: u8) -> Option<PathBuf> {
-    let files: BTreeSet<PathBuf> =
-        fs::read_dir(directory).ok()?.flatten().map(|entry| entry.path()).collect();
-    files.into_iter().find_map(|file| {
-        let (name, meta) = (file.file_name()?.to_str()?, file.symlink_metadata().ok()?);
-        if meta.is_dir() && !is_in(".git .venv node_modules target vendor", name) {
-            return search(&file, path, depth.checked_sub(1)?);
-        }
-        let text = (meta.is_file() && meta.len() <= MAX_SCRIPT).then(|| fs::read_to_string(&file))?.ok()?;
-        let is_script = text.starts_with("#!") || RUNS_COMMANDS.split(' ').any(|pattern| glob(pattern, name));
-        (is_script && places(&text, path).next().is_some()).then_some(file)
-    })
+/// `None` for any other file than a small one that runs commands.
+fn script_text(file: &DirEntry) -> Option<String> {
+    file.metadata().ok().filter(|meta| meta.is_file() && meta.len() <= MAX_SCRIPT)?;
+    let (name, text) = (file.file_name().to_str()?, fs::read_to_string(file.path()).ok()?);
+    (text.starts_with("#!") || RUNS_COMMANDS.split(' ').any(|pattern| glob(pattern, name))).then_some(text)
 }

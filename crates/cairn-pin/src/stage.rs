@@ -177,10 +177,9 @@ impl<'s> Stage<'s, '_> {
         let cross_base = self.document.cross_base(offset).and_then(|start| self.images.get(&start));
         let mut lines = Vec::new();
         for package in &missing {
-            let current = catalogue.current(package, self.pinner.unvouched);
-            let (digest, version) = current.map_err(|why| self.outcome.problems.push((offset, why))).ok()?;
-            let name = catalogue.image_name(package);
-            let digest = self.pinner.beside(cross_base, &name, *digest);
+            let current = self.pinner.current(catalogue, package.clone(), cross_base, self.pinner.unvouched);
+            let Pinned { name, version, digest, .. } =
+                current.map_err(|why| self.outcome.problems.push((offset, why))).ok()?;
             lines.push(format!("COPY --from={name}:{version}@{digest} . /"));
         }
         self.outcome.used.extend(missing.iter().map(|package| (catalogue, package.clone())));

@@ -46,7 +46,8 @@ pub fn catalogue() -> Catalogue {
         (name, (Digest::of(b""), version.to_owned()))
     };
     let names = ["core", "pallet", "user"].into_iter().flat_map(packages_in);
-    Catalogue::unsigned("localhost", names.filter_map(|name| name.parse().ok()).map(image).collect())
+    let images = names.filter_map(|name| name.parse().ok()).map(image).collect();
+    Catalogue { address: "localhost".to_owned(), images, ..Catalogue::default() }
 }
 
 pub fn offline(store: &Store) -> Publishers<'_> {
@@ -96,7 +97,9 @@ fn check(case: &str, newline: &str) -> Option<String> {
         fs::create_dir_all(path.with_file_name("")).expect("a directory");
         fs::write(&path, fs::read_to_string(&path).unwrap_or_default() + line + "\n").expect("a file");
     }
-    let (text, Remarks { warnings, questions, suggestions, obstacles }) = pin(dir.path(), &side('-'));
+    let (text, Remarks { warnings, questions, suggestions, mut obstacles }) = pin(dir.path(), &side('-'));
+    // No image of these cases exists.
+    obstacles.retain(|obstacle| !obstacle.contains(UNCHECKED));
     let asked = questions.join("\n");
     let said = [warnings, suggestions].concat().join("\n");
     let is_right = abbreviated(&text) == side('+')
@@ -145,6 +148,15 @@ fn commands_keep_their_effect() {
 #[test]
 fn whatever_will_break_is_named_with_its_line() {
     check_all("obstacles.txt");
+}
+
+const UNCHECKED: &str = "cannot check these paths";
+
+#[test]
+fn a_path_that_cannot_be_checked_is_left_for_the_user() {
+    let dir = tempfile::tempdir().expect("a directory");
+    let (_, Remarks { obstacles, .. }) = pin(dir.path(), "FROM scratch\nCOPY --from=alpine /bin/sh /\n");
+    assert!(obstacles.concat().contains(UNCHECKED), "{obstacles:?}");
 }
 
 #[test]

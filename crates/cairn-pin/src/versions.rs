@@ -3,6 +3,7 @@
 use std::cmp::Ordering;
 
 use cairn_core::tree::Name;
+use itertools::Itertools;
 
 use super::outcome::Remark;
 use super::{is_in, pallets};
@@ -40,7 +41,7 @@ pub fn compare(a: &str, b: &str) -> Ordering {
 /// The part of a version within which releases are compatible.
 pub fn series(software: &str, version: &str) -> String {
     let parts = if is_in("erlang gcc java jre node openjdk postgresql", software) { 1 } else { 2 };
-    version.split('.').take(parts).collect::<Vec<_>>().join(".")
+    version.split('.').take(parts).join(".")
 }
 
 /// Whether `version` is certainly in the series that a tag states. The tag `3` does not say which Python it is.

@@ -9,7 +9,7 @@ use crate::account_command::AccountCommand;
 use crate::is_in;
 use crate::line::{Line, range, words};
 use crate::original::Family;
-use crate::shell::{Command, Operator, Token};
+use cairn_packaging::shell::{Command, Operator, Token};
 
 /// Accounts of `core/filesystem` whose names or ids are free in the official images. Each is a user and a group.
 const OURS: [(&str, &str); 6] = [

@@ -5,7 +5,7 @@ use cairn_core::containerfile::Kind;
 use super::Stage;
 use crate::is_in;
 use crate::line::{Line, words};
-use crate::shell::{Command, Token};
+use cairn_packaging::shell::{Command, Token};
 
 const NGINX_FILES: &str = "/etc/nginx/nginx.conf /etc/nginx/conf.d/default.conf";
 

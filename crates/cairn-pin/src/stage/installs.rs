@@ -2,13 +2,14 @@
 
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::tree::{Name, PACKAGE_NAMES};
+use itertools::Itertools;
 
 use super::Stage;
 use crate::line::Line;
 use crate::package_manager::{self, Operation};
 use crate::package_names::{BUILT_IN, Match, Replacement};
-use crate::shell::{Command, Token};
 use crate::{is_in, pallets, versions};
+use cairn_packaging::shell::{Command, Token};
 
 /// Packages whose replacement lacks something in particular.
 const DIFFERENCES: [(&str, &str); 7] = [
@@ -142,7 +143,7 @@ impl Stage<'_, '_> {
         {
             self.insert_before(line, &[adapter.to_owned()]);
         }
-        let ours = found.packages.iter().map(|package| package.as_str()).collect::<Vec<_>>().join(", ");
+        let ours = found.packages.iter().join(", ");
         let remark = |caveat: &str| format!("{name} becomes {ours}: {caveat}");
         match (found.quality, lookup(&DIFFERENCES, name)) {
             (Match::Equivalent, _) => {}
@@ -201,7 +202,7 @@ impl Stage<'_, '_> {
             commands.filter(|one| one.runs("apk apt apt-get", "add install")).flat_map(Command::arguments);
         let was_installed = installed.any(|name| words.iter().any(|word| name.ends_with(&word.value)));
         if was_installed && self.document.is_shipped(self.index) {
-            let names = words.iter().map(|word| word.value.as_str()).collect::<Vec<_>>().join(" ");
+            let names = words.iter().map(|word| word.value.as_str()).join(" ");
             let text =
                 format!("packages are no longer removed ({names}): to ship less, build in an earlier stage");
             self.ask(line.range.start, text);

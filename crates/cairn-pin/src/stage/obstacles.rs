@@ -9,8 +9,8 @@ use crate::compilers::installs_node_packages;
 use crate::line::{Line, range, words};
 use crate::original::Family;
 use crate::package_manager::{Operation, is_own_path};
-use crate::shell::Command;
 use crate::{is_in, pallets};
+use cairn_packaging::shell::Command;
 
 const NO_PACKAGE_MANAGER: &str =
     "there is no package manager; name the packages in a plain RUN apk add, and run cairn pin again";

@@ -10,6 +10,7 @@ use cairn_core::failure::Result;
 use super::Stage;
 
 use crate::line::{Line, places, range};
+use crate::outcome::Remark;
 use crate::{Pinned, is_in, pallets, versions};
 
 /// Directories that other distributions merge or prefer. A file of one may be in any other of its row.
@@ -62,10 +63,11 @@ impl Stage<'_, '_> {
             && !self.pinner.check
             && let Err(why) = self.find_sources(image, &copy.transfer.sources)
         {
-            self.warn(
-                line.range.start,
-                format!("cannot check these paths: {}; run cairn pin again later", why.what),
+            let text = format!(
+                "cannot check these paths: {}; run cairn pin again when the image can be fetched",
+                why.what
             );
+            self.outcome.remark(line.range.start, Remark::Obstacle(text));
         }
     }
 

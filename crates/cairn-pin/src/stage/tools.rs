@@ -8,8 +8,8 @@ use crate::compilers::{installs_node_packages, installs_python_packages, uses_co
 use crate::line::{Line, range, words};
 use crate::original::{Family, Original};
 use crate::project::PYTHON_FILES;
-use crate::shell::Command;
 use crate::{is_in, versions};
+use cairn_packaging::shell::Command;
 
 const COMPILER: &str = "core/gcc core/binutils core/musl core/linux-headers core/make";
 

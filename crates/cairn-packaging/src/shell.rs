@@ -5,7 +5,8 @@
 
 use std::ops::Range;
 
-use super::is_in;
+use cairn_core::containerfile::{self, Recipe, Run};
+use cairn_core::text::quote;
 
 /// What joins a command to its neighbour.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -75,7 +76,31 @@ impl Command {
     }
 }
 
-pub struct Parser<'a> {
+/// Whether a word is in a list of words that are separated by spaces.
+pub fn is_in(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
+
+/// The commands of the RUN at this place in the recipe. The tokens' values are left for the caller to fill in.
+pub fn commands(recipe: &Recipe, run: &Run, line: Range<usize>) -> Vec<Command> {
+    let parser = Parser::instruction(&recipe.text, line.clone(), recipe.escape);
+    if let containerfile::Command::Exec(arguments) = &run.command {
+        let words = arguments.iter().map(|word| Token { raw: quote(word), ..Token::default() }).collect();
+        return vec![Command { range: parser.at..line.end, words, ..Command::default() }];
+    }
+    let outer = parser.commands();
+    if let ([command], [heredoc]) = (&outer[..], &run.heredocs[..]) {
+        let shebang = heredoc.content.text.trim_start().lines().next().filter(|line| line.starts_with("#!"));
+        let interpreter = command.words.first().map(|word| word.raw.as_str()).or(shebang).unwrap_or("sh");
+        if interpreter.split(['/', ' ']).any(|word| is_in("sh ash bash dash", word)) {
+            let span = heredoc.content.span();
+            return Parser::heredoc(&recipe.text, span.start as usize..span.end as usize).commands();
+        }
+    }
+    outer
+}
+
+struct Parser<'a> {
     /// The file, up to the end of the script.
     text: &'a str,
     at: usize,
@@ -88,13 +113,13 @@ pub struct Parser<'a> {
 }
 
 impl<'a> Parser<'a> {
-    pub fn heredoc(text: &'a str, range: Range<usize>) -> Parser<'a> {
+    fn heredoc(text: &'a str, range: Range<usize>) -> Parser<'a> {
         let text = &text[..range.end];
         Parser { text, at: range.start, escape: None, nesting: Vec::new(), delimiters: Vec::new() }
     }
 
     /// Begins after the instruction's name and options.
-    pub fn instruction(text: &'a str, range: Range<usize>, escape: char) -> Parser<'a> {
+    fn instruction(text: &'a str, range: Range<usize>, escape: char) -> Parser<'a> {
         let mut parser = Parser { escape: Some(escape), ..Parser::heredoc(text, range) };
         loop {
             parser.word();
@@ -105,12 +130,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    pub fn position(&self) -> usize {
-        self.at
-    }
-
-    /// The tokens' values are left for the caller to fill in.
-    pub fn commands(mut self) -> Vec<Command> {
+    fn commands(mut self) -> Vec<Command> {
         let mut commands = Vec::new();
         let (mut before, mut previous_end, mut follows_test) = (Operator::Sequence, self.at, false);
         while self.peek().is_some() {
