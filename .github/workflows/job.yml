@@ -151,6 +151,8 @@ jobs:
         id: catalogue
         if: inputs.task == 'catalogue'
         run: |
+          # images.yml puts the manual into this directory, and the pages link to it if it exists.
+          [ ! -x tools/manual ] || mkdir -p "$RUNNER_TEMP/site/manual"
           "$SCRIPTS/job" catalogue "$RUNNER_TEMP/site"
       - if: ${{ !cancelled() && steps.catalogue.outputs.site == 'true' }}
         run: tar --dereference --hard-dereference -C "$RUNNER_TEMP/site" -cf "$RUNNER_TEMP/artifact.tar" .

@@ -6,12 +6,12 @@ use cairn_core::atomic::write_whole;
 use cairn_core::branches;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
-use cairn_core::text::{self, redact, visible_line};
-use cairn_core::tree::PACKAGE_NAMES;
+use cairn_core::text::{redact, visible_line};
+use cairn_core::tree::{PACKAGE_NAMES, read_text};
 use cairn_trust::policy::settings;
 use std::collections::BTreeSet;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{fs, io};
 
 pub(crate) const CATALOGUE: &str = "catalogue.toml";
 
@@ -26,10 +26,7 @@ impl Advice {
     pub fn read(store: &Store, root: &Path) -> Result<Advice> {
         let mut lines = Vec::new();
         for file in [CATALOGUE, branches::FILE, PACKAGE_NAMES] {
-            let text = match text::read(root.join(file)) {
-                Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
-                text => text.map_err(doing(format!("read {file}")))?,
-            };
+            let Some(text) = read_text(root, file).map_err(doing(format!("read {file}")))? else { continue };
             let entries: Vec<String> = match file {
                 // Parsed, so that a line cannot change its meaning by moving to another table.
                 CATALOGUE => settings(&text).into_iter().map(as_published).collect(),

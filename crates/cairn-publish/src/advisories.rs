@@ -7,67 +7,56 @@
 //! ```
 //!
 //! A scanner compares versions, and a patched program has the same version as an unpatched one. Each
-//! package's SBOM says what was patched ([`Component`]).
-
-mod component;
-
-pub use component::Component;
-
-use cairn_core::digest::Digest;
-use cairn_core::json::Value;
-use cairn_core::tree::Name;
-use serde_json::json;
-use std::collections::{BTreeMap, BTreeSet};
+//! package's SBOM says what was patched ([`crate::sbom`]).
 
 use crate::directory::{Directory, Error};
-
-/// An image and what is in it.
-#[derive(Debug)]
-pub struct Scanned {
-    pub name: Name,
-    pub image: Digest,
-    pub components: Vec<Component>,
-}
+use crate::metadata::Published;
+use crate::sbom::Component;
+use cairn_core::digest::Digest;
+use cairn_core::json::Value;
+use serde_json::json;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Where one CVE is fixed: by purl, a component and the purls of the images that have it.
 type Fixes<'a> = BTreeMap<&'a str, (&'a Component, BTreeSet<String>)>;
 
 /// Writes all documents. `repository` is where the images are pulled from, `day` when their list last changed,
 /// as `2026-12-21T09:00:00Z`.
-pub fn write(directory: &Directory, repository: &str, day: &str, images: &[Scanned]) -> Result<(), Error> {
+pub fn write<'a>(
+    directory: &Directory,
+    repository: &str,
+    day: &str,
+    images: impl Iterator<Item = &'a Published>,
+) -> Result<(), Error> {
     let by_cve = fixes_by_cve(images);
     if by_cve.is_empty() {
         // OpenVEX requires at least one statement.
-        let path = directory.path("vex.json");
-        if path.exists() {
-            std::fs::remove_file(&path).map_err(|source| Error::Write { path, source })?;
-        }
+        directory.remove("vex.json")?;
     } else {
-        directory.put("vex.json", vex(repository, day, &by_cve).indented().as_bytes())?;
+        directory.put("vex.json", vex(repository, day, &by_cve).indented())?;
     }
     let mut all = Vec::new();
     for (cve, fixes) in &by_cve {
         let record = osv(cve, day, fixes);
-        directory.put(&format!("osv/CAIRN-{cve}.json"), record.indented().as_bytes())?;
+        directory.put(&format!("osv/CAIRN-{cve}.json"), record.indented())?;
         all.push(record);
     }
-    directory.put("osv/all.json", Value::Array(all).compact().as_bytes()).map(drop)
+    directory.put("osv/all.json", Value::Array(all).compact())
 }
 
-fn fixes_by_cve(images: &[Scanned]) -> BTreeMap<&str, Fixes<'_>> {
+fn fixes_by_cve<'a>(images: impl Iterator<Item = &'a Published>) -> BTreeMap<&'a str, Fixes<'a>> {
     let mut by_cve: BTreeMap<&str, Fixes<'_>> = BTreeMap::new();
-    for Scanned { name, image, components } in images {
+    for image in images {
         // No `repository_url`: scanners disagree on its form, and it would not match a mirror.
-        let image = format!("pkg:oci/{}@sha256%3A{}", name.base(), image.hex());
-        let all = || components.iter().chain(components.iter().flat_map(|component| &component.contains));
-        for component in all() {
-            for cve in &component.fixed {
-                // A statement hides the finding for every copy in the image, so each must have the patch.
-                if all().all(|copy| copy.purl != component.purl || copy.fixed.contains(cve)) {
-                    let fixes = by_cve.entry(cve).or_default();
-                    let (_, images) = fixes.entry(&component.purl).or_insert((component, BTreeSet::new()));
-                    images.insert(image.clone());
-                }
+        let purl = format!("pkg:oci/{}@sha256%3A{}", image.name.base(), image.digest().hex());
+        for (component, cves) in image.sbom.fixes() {
+            for cve in cves {
+                let (_, images) = by_cve
+                    .entry(cve)
+                    .or_default()
+                    .entry(&component.purl)
+                    .or_insert((component, BTreeSet::new()));
+                images.insert(purl.clone());
             }
         }
     }
@@ -108,7 +97,7 @@ fn osv(cve: &str, day: &str, fixes: &Fixes<'_>) -> Value {
     let affected = fixes.values().map(|(component, images)| {
         json!({
             "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}]}],
-            "database_specific": {"name": component.name, "purl": component.purl, "fixed_images": images},
+            "database_specific": {"name": component.name(), "purl": component.purl, "fixed_images": images},
         })
     });
     Value::of(&json!({
@@ -125,54 +114,21 @@ fn osv(cve: &str, day: &str, fixes: &Fixes<'_>) -> Value {
 mod tests {
     use super::*;
 
-    const CURL: &str = r#"{"packages": [{"name": "curl", "versionInfo": "8"},
-        {"name": "openssl", "versionInfo": "3+a", "externalRefs": [
-            {"referenceType": "purl", "referenceLocator": "pkg:generic/openssl@3%2Ba"},
-            {"referenceType": "advisory", "referenceLocator": "https://cve.example/CVE-2030-2222"},
-            {"referenceType": "fix", "referenceLocator": "https://cve.example/?id=CVE-2030-1111"}]}]}"#;
-
-    fn image(sboms: &[&str]) -> [Scanned; 1] {
-        let components = sboms.iter().filter_map(|sbom| Component::read(sbom)).collect();
-        [Scanned { name: "core/curl".parse().expect("a name"), image: Digest::of(b"x"), components }]
-    }
-
-    #[test]
-    fn a_fix_in_a_linked_library_is_stated_once_for_the_image() {
-        let images = image(&[CURL, CURL]);
-        let by_cve = fixes_by_cve(&images);
-        assert_eq!(by_cve.len(), 1);
-        let products = format!(
-            r#"[{{"@id":"pkg:oci/curl@sha256%3A{}","subcomponents":[{{"@id":"pkg:generic/openssl@3%2Ba"}}]}}]"#,
-            images[0].image.hex()
-        );
-        let statement = statement("CVE-2030-1111", &by_cve["CVE-2030-1111"]);
-        assert_eq!(statement["products"].to_string(), products);
-    }
-
-    #[test]
-    fn a_patched_copy_does_not_hide_an_unpatched_one() {
-        let unpatched = CURL.replace(r#""fix""#, r#""advisory""#);
-        assert!(fixes_by_cve(&image(&[CURL, &unpatched])).is_empty());
-    }
-
-    #[test]
-    fn images_of_earlier_releases_keep_their_fixes() {
-        let images = image(&[r#"{"packages": [{"name": "curl", "versionInfo": "8.14.1",
-            "sourceInfo": "patched with cookie.patch (CVE-2025-9086), build.patch"}]}"#]);
-        assert_eq!(images[0].components[0].patches, ["cookie.patch (CVE-2025-9086)", "build.patch"]);
-        let fixes = &fixes_by_cve(&images)["CVE-2025-9086"];
-        let record = osv("CVE-2025-9086", "2026-12-21T00:00:00Z", fixes).compact();
-        for part in [r#""id":"x_CAIRN-CVE-2025-9086""#, "pkg:generic/curl@8.14.1", &images[0].image.hex()] {
-            assert!(record.contains(part), "{part} in {record}");
-        }
-    }
-
     #[test]
     fn an_unpatched_image_of_the_same_version_is_not_called_fixed() {
-        let ([patched], [unpatched]) = (image(&[CURL]), image(&[&CURL.replace("fix", "advisory")]));
-        let images = [patched, Scanned { image: Digest::of(b"old"), ..unpatched }];
-        let record = osv("CVE-2030-1111", "", &fixes_by_cve(&images)["CVE-2030-1111"]).compact();
+        let images = ["patched with CVE-2030-1111.patch", ""].map(|info| {
+            Published::example(
+                "amd64",
+                json!({"packages": [{"name": "ssl", "versionInfo": "3", "sourceInfo": info}]}),
+            )
+        });
+        let fixes = &fixes_by_cve(images.iter())["CVE-2030-1111"];
+        let product = format!("pkg:oci/a@sha256%3A{}", images[0].digest().hex());
+        let products = json!([{"@id": product, "subcomponents": [{"@id": "pkg:generic/ssl@3"}]}]);
+        assert_eq!(statement("CVE-2030-1111", fixes)["products"], products);
+        let record = osv("CVE-2030-1111", "", fixes).compact();
+        assert!(record.contains(r#""id":"x_CAIRN-CVE-2030-1111""#), "{record}");
         assert!(record.contains(r#""events":[{"introduced":"0"}]"#), "{record}");
-        assert_eq!(images.map(|one| record.contains(&one.image.hex())), [true, false]);
+        assert_eq!(images.each_ref().map(|one| record.contains(&one.digest().hex())), [true, false]);
     }
 }

@@ -12,6 +12,7 @@ use flate2::write::GzEncoder;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
+use std::path::PathBuf;
 
 /// Keeps `blobs/` and `sources/` whole.
 pub struct Blobs<'a> {
@@ -28,18 +29,11 @@ pub struct Blobs<'a> {
 pub struct Stored {
     pub image: Image,
     pub manifest: Vec<u8>,
-    /// Bytes of all its blobs, and of their compressed copies.
+    /// Those that are in the directory.
+    pub blobs: Vec<Digest>,
+    /// The bytes of its layers, and how many of them travel.
     pub size: u64,
     pub packed: u64,
-    has_layers: bool,
-}
-
-impl Stored {
-    /// Those that are in the directory.
-    pub fn blobs(&self) -> Vec<Digest> {
-        let layers = self.image.layers.iter().filter(|_| self.has_layers).map(|layer| layer.digest);
-        layers.chain([self.image.config_digest, self.image.manifest]).collect()
-    }
 }
 
 impl Blobs<'_> {
@@ -60,31 +54,28 @@ impl Blobs<'_> {
     pub fn image(&mut self, digest: &Digest, thorough: bool) -> Result<Stored, Error> {
         let manifest = self.document(digest)?;
         let image = image::read(&manifest, &self.document(&image::config_of(&manifest)?)?)?;
-        if !self.has_layers {
-            // `cairn push` does not compress.
-            let size = image.layers.iter().map(|layer| layer.size).sum();
-            return Ok(Stored { image, manifest, size, packed: size, has_layers: false });
-        }
-        for layer in &image.layers {
-            let (size, packed) = self.sizes(&layer.digest);
-            if thorough || size != layer.size || packed == 0 {
+        let (mut blobs, size) =
+            (vec![image.config_digest, image.manifest], image.layers.iter().map(|layer| layer.size).sum());
+        // `cairn push` does not compress.
+        let mut packed = if self.has_layers { 0 } else { size };
+        let (directory, layers) = (self.directory, if self.has_layers { &image.layers[..] } else { &[] });
+        for layer in layers {
+            let length = |ending| {
+                fs::metadata(directory.path(&(blob_path(&layer.digest) + ending)))
+                    .map_or(0, |meta| meta.len())
+            };
+            if thorough || length("") != layer.size || length(".gz") == 0 {
                 self.blob(&layer.digest)?;
             }
+            packed += length(".gz");
+            blobs.push(layer.digest);
         }
-        let mut stored = Stored { image, manifest, size: 0, packed: 0, has_layers: true };
-        for (size, packed) in stored.blobs().iter().map(|blob| self.sizes(blob)) {
-            stored.size += size;
-            stored.packed += packed;
-        }
-        Ok(stored)
+        Ok(Stored { image, manifest, blobs, size, packed })
     }
 
-    /// Opens a layer of an image that [`Blobs::image`] has returned.
-    pub fn layer(&self, digest: &Digest) -> Result<File, Error> {
-        match self.has_layers {
-            true => File::open(self.directory.path(&blob_path(digest))).map_err(Error::Read),
-            false => self.store.open_blob(digest).map_err(|_| Error::Lost(*digest)),
-        }
+    /// Where a layer is, of an image that [`Blobs::image`] has returned.
+    pub fn layer(&self, digest: &Digest) -> PathBuf {
+        if self.has_layers { self.directory.path(&blob_path(digest)) } else { self.store.blob_path(digest) }
     }
 
     /// Puts a source into `sources/`, if the store has it; gives whether it is there.
@@ -132,11 +123,6 @@ impl Blobs<'_> {
         }
         self.checked.insert(*digest);
         Ok(())
-    }
-
-    fn sizes(&self, digest: &Digest) -> (u64, u64) {
-        let size = |path: String| fs::metadata(self.directory.path(&path)).map_or(0, |meta| meta.len());
-        (size(blob_path(digest)), size(blob_path(digest) + ".gz"))
     }
 
     fn announce_repair(&self, path: &str) {

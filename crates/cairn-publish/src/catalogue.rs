@@ -8,28 +8,26 @@ mod check;
 mod front;
 mod html;
 mod package;
-mod picture;
 mod upstream;
 mod usage;
 
-use cairn_core::branches::Branches;
-use cairn_core::digest::Digest;
-use cairn_core::image::Config;
-use cairn_core::tree::Name;
-use cairn_trust::policy::Policy;
-use cairn_trust::verdict::Verdict;
-use std::collections::BTreeMap;
-use std::rc::Rc;
-
 use self::front::FrontPage;
 use self::package::{FilesPage, PackagePage};
-use self::picture::Picture;
-use crate::advisories::Component;
-use crate::contents::File;
 use crate::directory::{Directory, Error};
+use crate::metadata::Published;
+use crate::registry;
+use cairn_core::branches::Branches;
+use cairn_core::digest::Digest;
+use cairn_core::tar::Entry;
+use cairn_core::tree::{Name, PACKAGE_NAMES};
+use cairn_trust::policy::Policy;
+use cairn_trust::verdict::Status;
+use cairn_trust::witness::Witness;
+use itertools::Itertools;
+use std::collections::BTreeMap;
 
 /// `catalogue.toml` at the top of the tree.
-#[derive(Debug, Default, serde::Deserialize)]
+#[derive(Default, serde::Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Team {
     pub name: Option<String>,
@@ -49,7 +47,7 @@ pub struct Team {
 }
 
 /// What the whole catalogue has in common.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Site {
     /// `HOST/PATH` that images are pulled from; empty if it is not known.
     pub repository: String,
@@ -67,9 +65,12 @@ pub struct Site {
     /// When the snapshot expires.
     pub valid_until: Option<i64>,
     /// By image: the outsiders who got it too.
-    pub witnesses: std::collections::BTreeMap<Digest, Vec<cairn_trust::witness::Witness>>,
+    pub witnesses: BTreeMap<Digest, Vec<Witness>>,
     pub has_podman_policy: bool,
-    pub has_vex: bool,
+    /// The table of other systems' package names, which `cairn pin` and the search use.
+    pub package_names: Option<String>,
+    /// Every image in the directory that is whole, by package.
+    pub images: BTreeMap<Name, Vec<Published>>,
 }
 
 impl Site {
@@ -77,122 +78,68 @@ impl Site {
         self.team.name.as_deref().unwrap_or("cairn")
     }
 
-    /// `HOST/PATH/GROUP/NAME@sha256:…`, for all platforms if possible.
-    fn pinned(&self, entry: &Entry) -> String {
-        let place = if self.repository.is_empty() { "REGISTRY" } else { &self.repository };
-        format!("{place}/{}@{}", entry.name, entry.index.unwrap_or(entry.image))
-    }
-}
-
-/// One image and what is known of it.
-#[derive(Debug)]
-pub struct Entry {
-    pub name: Name,
-    /// One line.
-    pub about: String,
-    pub version: String,
-    pub licence: String,
-    pub image: Digest,
-    /// The index under `latest`, if all of its images are current.
-    pub index: Option<Digest>,
-    pub config: Config,
-    /// Bytes unpacked, and on the wire.
-    pub size: u64,
-    pub packed: u64,
-    /// What it is built from.
-    pub needs: Vec<Name>,
-    pub verdict: Rc<Verdict>,
-    /// Bytes below it that nobody can read, each with its reason; the first is the seed.
-    pub opaque: Vec<String>,
-    /// Applied fixes, as Debian's patches are called.
-    pub fixes: Vec<String>,
-    pub sources: Vec<Source>,
-    /// How many; [`files`] writes their list.
-    pub files: u64,
-    /// The package and the blob of each SBOM.
-    pub sboms: Vec<(String, Digest)>,
-    /// The path of its Containerfile in the directory.
-    pub recipe: Option<String>,
-    /// Every published image of the package.
-    pub versions: Vec<Version>,
-}
-
-/// A row of a package's history.
-#[derive(Debug)]
-pub struct Version {
-    pub platform: String,
-    pub image: Digest,
-    pub version: String,
-    pub tags: Vec<String>,
-    pub released: Option<Release>,
-    pub verdict: Rc<Verdict>,
-    /// What its SBOMs list.
-    pub components: Vec<Component>,
-    /// The text that its definition digest is the hash of.
-    pub definition: Option<String>,
-}
-
-/// The first complete snapshot that listed an image.
-#[derive(Debug, Clone, Copy)]
-pub struct Release {
-    pub snapshot: i64,
-    pub time: i64,
-}
-
-impl Version {
-    pub fn is_latest(&self) -> bool {
-        self.tags.iter().any(|tag| tag == "latest")
+    /// The image that a package's page is about, if it has one.
+    fn page(&self, name: &Name) -> Option<&Published> {
+        self.images.get(name)?.iter().find(|image| image.has_page)
     }
 
-    /// Greater for a newer image.
-    fn rank(&self) -> (bool, Option<i64>) {
-        (self.is_latest(), self.released.map(|release| release.snapshot))
+    /// The images that a page's lines work with: those of all platforms, if they are current.
+    fn pinned_images<'a>(&'a self, image: &'a Published) -> Vec<&'a Published> {
+        let is_current = |one: &&Published| {
+            one.is_latest() && matches!(one.verdict.status(), Status::Trusted | Status::Unsigned)
+        };
+        let current = self.images[&image.name].iter().filter(is_current).collect_vec();
+        if current.len() > 1 { current } else { vec![image] }
     }
-}
 
-/// The packages that have a page.
-type Pages<'a> = BTreeMap<&'a Name, &'a Entry>;
+    /// The digest of those images' index, or of the only one.
+    fn pin(&self, image: &Published) -> Digest {
+        match &self.pinned_images(image).iter().map(|one| &one.stored).collect_vec()[..] {
+            [_] => *image.digest(),
+            several => Digest::of(&registry::index_of(several)),
+        }
+    }
 
-/// An archive that it was compiled from.
-#[derive(Debug)]
-pub struct Source {
-    pub place: String,
-    pub hash: Digest,
-    /// In `sources/` of the directory.
-    pub here: bool,
-}
+    /// `HOST/PATH/GROUP/NAME`
+    fn address(&self, image: &Published) -> String {
+        format!("{}/{}", if self.repository.is_empty() { "REGISTRY" } else { &self.repository }, image.name)
+    }
 
-impl Source {
-    fn file_name(&self) -> &str {
-        self.place.rsplit('/').next().unwrap_or_default()
+    /// `HOST/PATH/GROUP/NAME@sha256:…`
+    fn pinned(&self, image: &Published) -> String {
+        format!("{}@{}", self.address(image), self.pin(image))
     }
 }
 
 /// Writes all pages. The front page comes last: it names the others.
-pub fn write(directory: &Directory, site: &Site, entries: &[Entry]) -> Result<(), Error> {
-    let mut users: BTreeMap<&Name, Vec<&Name>> = BTreeMap::new();
-    for entry in entries {
-        for need in &entry.needs {
-            users.entry(need).or_default().push(&entry.name);
-        }
+pub fn write(directory: &Directory, site: &Site) -> Result<(), Error> {
+    let images = site.images.keys().filter_map(|name| site.page(name)).collect_vec();
+    let needs = images.iter().flat_map(|image| image.metadata.needs.iter().map(|need| (need, &image.name)));
+    let mut users = needs.into_group_map();
+    // `tools/manual` can write its pages there, unless a group of packages has that name.
+    let has_manual =
+        directory.path("manual").is_dir() && site.images.keys().all(|name| name.group() != "manual");
+    directory.put("copy.js", include_str!("catalogue/copy.js"))?;
+    directory.put("style.css", include_str!("catalogue/style.css"))?;
+    directory.put("search.js", include_str!("catalogue/search.js"))?;
+    if let Some(table) = &site.package_names {
+        directory.put(PACKAGE_NAMES, table)?;
     }
-    let pages: Pages<'_> = entries.iter().map(|entry| (&entry.name, entry)).collect();
-    directory.put("copy.js", include_bytes!("catalogue/copy.js"))?;
-    directory.put("style.css", include_bytes!("catalogue/style.css"))?;
-    directory.put("search.js", include_bytes!("catalogue/search.js"))?;
-    for entry in entries {
-        let used_by = users.get(&entry.name).map_or(&[][..], Vec::as_slice);
-        let (upstream, picture) = (upstream::url(entry, &pages), Picture::new(entry, used_by, &pages));
-        let page = PackagePage { site, entry, upstream, picture }.to_string();
-        directory.put(&format!("{}/index.html", entry.name), page.as_bytes())?;
+    for image in &images {
+        let page = PackagePage {
+            site,
+            directory,
+            image,
+            has_manual,
+            users: users.remove(&image.name).unwrap_or_default(),
+        };
+        directory.put(&format!("{}/index.html", image.name), page.to_string())?;
     }
-    directory.put("index.html", FrontPage { site, entries }.to_string().as_bytes())?;
-    Ok(())
+    directory
+        .put("index.html", FrontPage { site, images, has_manual, aliases: front::aliases(site) }.to_string())
 }
 
 /// Writes the page with the files of one image.
-pub fn files(directory: &Directory, site: &Site, name: &Name, files: &[File]) -> Result<(), Error> {
-    directory
-        .put(&format!("{name}/files.html"), FilesPage { site, name, files }.to_string().as_bytes())
-        .map(drop)
+pub fn files(directory: &Directory, site: &Site, name: &Name, files: &[Entry]) -> Result<(), Error> {
+    directory.put(&format!("{name}/files.html"), FilesPage { site, name, files }.to_string())
 }

@@ -1,7 +1,7 @@
 //! Writing into a directory that others read at the same time.
 
 use cairn_core::digest::{self, Digest};
-use cairn_core::json::Value;
+use cairn_core::json;
 use rustix::fs::{FlockOperation, flock};
 use std::cell::RefCell;
 use std::collections::BTreeSet;
@@ -9,6 +9,7 @@ use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::os::unix::fs::{MetadataExt, symlink};
 use std::path::{Path, PathBuf};
+use walkdir::{DirEntry, WalkDir};
 
 /// Why something cannot be published.
 #[derive(Debug, thiserror::Error)]
@@ -48,26 +49,25 @@ impl Directory {
     }
 
     /// A JSON file, unless it is missing or damaged.
-    pub(crate) fn json(&self, path: &str) -> Option<Value> {
-        Value::parse(&fs::read(self.path(path)).ok()?).ok()
+    pub fn json(&self, path: &str) -> Option<serde_json::Value> {
+        json::from_slice(&fs::read(self.path(path)).ok()?).ok()
     }
 
-    /// Makes `path` hold `bytes`; gives whether that changed anything.
-    pub fn put(&self, path: &str, bytes: &[u8]) -> Result<bool, Error> {
-        if fs::read(self.path(path)).is_ok_and(|old| old == bytes) {
-            return Ok(false);
+    pub fn holds(&self, path: &str, bytes: &[u8]) -> bool {
+        fs::read(self.path(path)).is_ok_and(|old| old == bytes)
+    }
+
+    /// Makes `path` hold `bytes`. A file that does so already is not touched.
+    pub fn put(&self, path: &str, bytes: impl AsRef<[u8]>) -> Result<(), Error> {
+        if self.holds(path, bytes.as_ref()) {
+            Ok(())
+        } else {
+            self.write(path, |file| file.write_all(bytes.as_ref()))
         }
-        self.write(path, |file| file.write_all(bytes))?;
-        Ok(true)
-    }
-
-    /// The same for a JSON document that is not named by its hash.
-    pub(crate) fn put_json(&self, path: &str, document: &serde_json::Value) -> Result<bool, Error> {
-        self.put(path, Value::of(document).compact().as_bytes())
     }
 
     /// Replaces a file. Its content is on the disk before it has its name.
-    pub(crate) fn write(
+    pub fn write(
         &self,
         path: &str,
         write: impl FnOnce(&mut BufWriter<File>) -> io::Result<()>,
@@ -80,7 +80,7 @@ impl Directory {
     }
 
     /// Removes a file, if it is there.
-    pub(crate) fn remove(&self, path: &str) -> Result<(), Error> {
+    pub fn remove(&self, path: &str) -> Result<(), Error> {
         let path = self.path(path);
         match fs::remove_file(&path) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
@@ -89,7 +89,7 @@ impl Directory {
     }
 
     /// Makes `link` another name of `file`, both relative to the directory.
-    pub(crate) fn link(&self, file: &str, link: &str) -> Result<(), Error> {
+    pub fn link(&self, file: &str, link: &str) -> Result<(), Error> {
         let file = self.path(file);
         if is_same(&file, &self.path(link)).unwrap_or(false) {
             return Ok(());
@@ -100,7 +100,7 @@ impl Directory {
     }
 
     /// Makes `link` a symbolic link, if the file system has them.
-    pub(crate) fn symlink(&self, target: &str, link: &str) -> Result<(), Error> {
+    pub fn symlink(&self, target: &str, link: &str) -> Result<(), Error> {
         let old = fs::read_link(self.path(link)).ok();
         if old.as_deref() == Some(Path::new(target)) {
             return Ok(());
@@ -120,32 +120,28 @@ impl Directory {
     }
 
     /// Waits until every name written so far is on the disk.
-    pub(crate) fn sync(&self) -> Result<(), Error> {
+    pub fn sync(&self) -> Result<(), Error> {
         let changed = self.changed.take();
         changed.iter().try_for_each(|dir| File::open(dir).and_then(|dir| dir.sync_all()).map_err(at(dir)))
     }
 
     /// Removes what interrupted runs left behind, and lists all other files, sorted.
-    pub(crate) fn sweep(&self) -> Result<BTreeSet<String>, Error> {
-        let (mut files, mut open) = (BTreeSet::new(), vec![String::new()]);
-        while let Some(dir) = open.pop() {
-            let entries = match fs::read_dir(self.path(&dir)) {
-                Err(_) if dir == "lost+found/" => continue,
-                entries => entries.map_err(at(&self.path(&dir)))?,
-            };
-            for entry in entries {
-                let entry = entry.map_err(Error::Read)?;
-                let name = entry.file_name().to_string_lossy().into_owned();
-                if entry.file_type().map_err(Error::Read)?.is_dir() {
-                    // A hidden directory, such as .git, is not ours.
-                    if !name.starts_with('.') {
-                        open.push(format!("{dir}{name}/"));
-                    }
-                } else if is_temporary(&dir, &name) {
-                    fs::remove_file(entry.path()).map_err(at(&entry.path()))?;
-                } else {
-                    files.insert(format!("{dir}{name}"));
-                }
+    pub fn sweep(&self) -> Result<BTreeSet<String>, Error> {
+        // A hidden directory, such as .git, is not ours.
+        let is_foreign = |entry: &DirEntry| {
+            let name = entry.file_name().to_string_lossy();
+            entry.file_type().is_dir() && (name.starts_with('.') || name == "lost+found")
+        };
+        let mut files = BTreeSet::new();
+        for entry in
+            WalkDir::new(&self.root).min_depth(1).into_iter().filter_entry(|entry| !is_foreign(entry))
+        {
+            let entry = entry.map_err(|error| Error::Read(error.into()))?;
+            let path = entry.path().strip_prefix(&self.root).expect("the walk began there").to_string_lossy();
+            match entry.file_type().is_dir() {
+                true => {}
+                false if is_temporary(&path, &entry.file_name().to_string_lossy()) => self.remove(&path)?,
+                false => drop(files.insert(path.into_owned())),
             }
         }
         Ok(files)
@@ -178,13 +174,13 @@ pub fn source_path(hash: &Digest) -> String {
 }
 
 /// `.NAME.PID`, where NAME is of a kind that cairn writes.
-fn is_temporary(dir: &str, name: &str) -> bool {
+fn is_temporary(path: &str, name: &str) -> bool {
     let Some((stem, pid)) = name.strip_prefix('.').and_then(|name| name.rsplit_once('.')) else {
         return false;
     };
     let is_ours = ["blobs/", "sources/", "v2/", "extensions/", "trust/", "signatures/", "snapshots/"]
         .iter()
-        .any(|top| dir.starts_with(top))
+        .any(|top| path.starts_with(top))
         || [
             ".json",
             ".html",

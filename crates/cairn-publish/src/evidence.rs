@@ -54,16 +54,16 @@ impl Update {
             .filter(|path| !self.new.files.contains_key(*path))
             .try_for_each(|path| directory.remove(path))?;
         match &self.podman_policy {
-            Some(policy) => drop(directory.put("policy.json", policy.as_bytes())?),
+            Some(policy) => directory.put("policy.json", policy)?,
             // Before the first run with evidence, a file of that name is somebody's own.
             None if self.old.files.is_empty() => {}
             None => directory.remove("policy.json")?,
         }
         // The sum goes first: an old one beside a new bundle would keep clients from downloading it.
         let bytes = self.new.to_bytes();
-        directory.put("evidence.sha256", format!("{}\n", Digest::of(&bytes).hex()).as_bytes())?;
+        directory.put("evidence.sha256", format!("{}\n", Digest::of(&bytes).hex()))?;
         if self.old != *self.new {
-            directory.put("evidence.gz", &compress(&bytes))?;
+            directory.put("evidence.gz", compress(&bytes))?;
         }
         Ok(())
     }

@@ -26,6 +26,7 @@ mod ssh;
 mod stale;
 
 use crate::repository::Repository;
+use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::report::Report;
@@ -34,14 +35,11 @@ use cairn_core::tree::Name;
 use cairn_trust::directory::Trust;
 use cairn_trust::gate::Gate;
 use cairn_trust::index::Manifests;
-use cairn_trust::judge::Judge;
 use cairn_trust::people::{Key, KeyKind, Person, Role};
-use cairn_trust::subject::Subject;
-use cairn_trust::verdict::Verdict;
-use std::collections::{BTreeMap, BTreeSet};
+use itertools::Itertools;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::rc::Rc;
 
 /// More sets than a client should be asked to check for one image.
 const MAX_SETS: usize = 1000;
@@ -69,10 +67,6 @@ pub struct ExportOptions<'a> {
 /// What is exported, and where to.
 pub struct Export<'a> {
     trust: &'a Trust,
-    judge: &'a Judge,
-    now: i64,
-    /// Packages with a recorded image, and the verdict on it.
-    subjects: Vec<(&'a Subject, Rc<Verdict>)>,
     gate: &'a Gate,
     packages: BTreeMap<Name, admitted::Package>,
     /// Absolute: clients are told paths below it.
@@ -115,14 +109,12 @@ impl<'a> Export<'a> {
         request: &'a ExportOptions<'a>,
         output: &'a dyn Report,
     ) -> Result<Export<'a>> {
-        let judge = gate.judge()?;
-        let mut subjects = Vec::new();
-        for subject in gate.subjects().iter().filter(|subject| subject.image.is_some()) {
-            subjects.push((subject, gate.verdict(&subject.name)));
-        }
-        let refused: Vec<_> = subjects.iter().filter(|(_, verdict)| !verdict.is_trusted()).collect();
-        for (subject, verdict) in refused.iter().take(MAX_NOTES) {
-            output.note(&format!("{}: nobody will accept it: {}", subject.name, verdict.summary()));
+        let trust = &gate.judge()?.trust;
+        let recorded =
+            gate.subjects().iter().filter(|subject| subject.image.is_some()).map(|subject| &subject.name);
+        let refused = recorded.filter(|name| !gate.verdict(name).is_trusted()).collect_vec();
+        for name in refused.iter().take(MAX_NOTES) {
+            output.note(&format!("{name}: nobody will accept it: {}", gate.verdict(name).summary()));
         }
         if refused.len() > MAX_NOTES {
             output.note(&format!("{} more are rejected; cairn verify says why", refused.len() - MAX_NOTES));
@@ -133,18 +125,28 @@ impl<'a> Export<'a> {
                 output.note(&format!("{name}@{}: rejected as {}", version.image, version.status.name()));
             }
         }
-        let trust = &judge.trust;
-        Ok(Export { trust, judge, now: judge.now, gate, packages, subjects, dir, request, output })
+        Ok(Export { trust, gate, packages, dir, request, output })
+    }
+
+    /// How many votes an image of this group needs.
+    fn reproducers(&self, group: &str) -> usize {
+        self.trust.policy.group(group).reproducers as usize
+    }
+
+    /// Writes a file below the directory.
+    fn write(&self, file: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
+        write_whole(&self.dir.join(file), bytes.as_ref())
     }
 
     /// The name that the votes are for, and then each mirror.
     fn places(&self) -> Result<Vec<&'a str>> {
-        let signed = containers::plain(&self.trust.policy.repository, "trust/policy.toml: repository")?;
+        let signed = &self.trust.policy.repository;
         // The clients refuse a policy that names a place twice.
-        let mirrors: BTreeSet<&String> =
-            self.request.mirrors.iter().filter(|mirror| *mirror != signed).collect();
-        std::iter::once(Ok(signed))
-            .chain(mirrors.into_iter().map(|mirror| containers::plain(mirror, "--mirror")))
+        let places = std::iter::once(signed).chain(self.request.mirrors.iter().sorted()).unique();
+        places
+            .map(|place| {
+                plain(place, if place == signed { "trust/policy.toml: repository" } else { "--mirror" })
+            })
             .collect()
     }
 
@@ -160,6 +162,15 @@ impl<'a> Export<'a> {
             ring.extend(certificate.map_err(doing(format!("read the key {}", key.fingerprint)))?);
         }
         Ok(ring)
+    }
+}
+
+/// A repository, if it is only an image's name: it becomes a path and a line of YAML.
+fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
+    match Repository::parse(repository) {
+        Ok(parsed) if parsed.place == repository && !repository.contains(['[', ']']) => Ok(repository),
+        _ => Err(Failure::failed(format!("{said} is not a name that podman knows"))
+            .hint("write it as HOST/PATH, without https://")),
     }
 }
 
@@ -186,7 +197,7 @@ fn sets<'a>(people: &[&'a Person], need: usize, of: &str) -> Result<Vec<Vec<&'a 
         ))
         .cause("podman, skopeo and sqv verify no other keys"));
     }
-    let sets = combinations(people.len(), people.len() - need + 1);
+    let sets = people.iter().copied().combinations(people.len() - need + 1).take(MAX_SETS + 1).collect_vec();
     if sets.len() > MAX_SETS {
         return Err(Failure::failed(format!(
             "{need} of {} {of} would be {} requirements or more",
@@ -194,55 +205,19 @@ fn sets<'a>(people: &[&'a Person], need: usize, of: &str) -> Result<Vec<Vec<&'a 
             sets.len()
         )));
     }
-    Ok(sets.into_iter().map(|set| set.into_iter().map(|n| people[n]).collect()).collect())
+    Ok(sets)
 }
 
 /// `ada+bob`; a hash of that where it is longer than a file's name may be.
 fn set_name(set: &[&Person]) -> String {
-    let name = set.iter().map(|p| p.id.as_str()).collect::<Vec<_>>().join("+");
+    let name = set.iter().map(|person| &person.id).join("+");
     match name.len() {
         ..=200 => name,
         _ => format!("{}-people-{:.16}", set.len(), Digest::of(name.as_bytes()).hex()),
     }
 }
 
-/// Every way to choose `size` of `n`, in order.
-fn combinations(n: usize, size: usize) -> Vec<Vec<usize>> {
-    fn extend(from: usize, n: usize, size: usize, chosen: &mut Vec<usize>, all: &mut Vec<Vec<usize>>) {
-        if chosen.len() == size {
-            all.push(chosen.clone());
-            return;
-        }
-        // As many must be left as are still to be chosen.
-        for next in from..=n - (size - chosen.len()) {
-            if all.len() > MAX_SETS {
-                return;
-            }
-            chosen.push(next);
-            extend(next + 1, n, size, chosen, all);
-            chosen.pop();
-        }
-    }
-    let mut all = Vec::new();
-    extend(0, n, size, &mut Vec::new(), &mut all);
-    all
-}
-
 /// A document for another program, which is neither hashed nor signed here.
 fn indented(document: &serde_json::Value) -> String {
     cairn_core::json::Value::of(document).indented()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_set_that_must_hold_is_listed_once() {
-        assert_eq!(combinations(3, 2), [[0, 1], [0, 2], [1, 2]]);
-        assert_eq!(combinations(5, 3).len(), 10);
-        assert_eq!(combinations(2, 1), [[0], [1]]);
-        // Each further person once doubled the time.
-        assert_eq!(combinations(200, 199).len(), 200);
-    }
 }

@@ -1,13 +1,14 @@
 //! What a published directory holds. It is read from the files that clients read, and each fact
 //! stands in more than one of them, so a damaged file loses nothing.
 
-use crate::directory::Directory;
+use crate::directory::{Directory, blob_path};
 use cairn_core::digest::Digest;
 use cairn_core::index::{Index, TaggedImage};
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
+use itertools::Itertools;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
@@ -30,10 +31,10 @@ impl Holdings {
         self.tags.get("latest")?.values().next().copied()
     }
 
-    pub fn tags_of(&self, image: Digest) -> Vec<String> {
+    pub fn tags_of(&self, image: &Digest) -> Vec<String> {
         self.tags
             .iter()
-            .filter(|(_, images)| images.values().any(|one| *one == image))
+            .filter(|(_, images)| images.values().contains(image))
             .map(|(tag, _)| tag.clone())
             .collect()
     }
@@ -95,7 +96,7 @@ fn is_image(document: &[u8]) -> bool {
 
 fn platform_of(directory: &Directory, manifest: &[u8]) -> Option<Platform> {
     let config = cairn_core::image::config_of(manifest).ok()?;
-    directory.json(&format!("blobs/sha256/{}", config.hex()))?.get("architecture")?.as_str()?.parse().ok()
+    directory.json(&blob_path(&config))?["architecture"].as_str()?.parse().ok()
 }
 
 /// The package, PATH and LAST of `{top}PATH{kind}/LAST`.

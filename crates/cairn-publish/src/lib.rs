@@ -26,10 +26,10 @@
 #![forbid(unsafe_code)]
 
 pub mod advice;
-pub mod advisories;
+mod advisories;
 mod blobs;
-pub mod catalogue;
-pub mod contents;
+mod catalogue;
+mod contents;
 mod directory;
 pub mod evidence;
 pub mod export;
@@ -44,6 +44,5 @@ mod referrer;
 mod registry;
 pub mod release;
 pub mod repository;
+pub mod sbom;
 pub mod tags;
-
-pub use directory::{Directory, Error};

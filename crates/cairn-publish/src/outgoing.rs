@@ -1,12 +1,12 @@
 //! What may leave this machine: images that are here, are the recorded ones, and pass the gate.
 
 use crate::release::Target;
-use cairn_build::Engine;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::tree::Name;
 use cairn_trust::gate::{Accept, Gate, NO_SIGNERS, Permit};
 use cairn_workspace::{BuildOptions, Workspace};
+use itertools::Itertools;
 
 /// An image in the store, and the permit for exactly that image.
 pub struct Outgoing<'a> {
@@ -41,22 +41,9 @@ pub fn unvouched_targets(gate: &Gate) -> Vec<Target> {
 #[derive(Default)]
 pub struct Selection<'a> {
     pub outgoing: Vec<Outgoing<'a>>,
-    pub held_back: Vec<(Name, Failure)>,
+    held_back: Vec<Failure>,
     /// Not built here.
     pub missing: Vec<Name>,
-}
-
-fn select<'a>(engine: &Engine, gate: &'a Gate, targets: &[Name], accept: Accept) -> Result<Selection<'a>> {
-    let built = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
-    let mut selection = Selection::default();
-    for name in targets {
-        match built.get(name).map(|built| admit(gate, &built.record, accept)) {
-            Some(Ok(outgoing)) => selection.outgoing.push(outgoing),
-            Some(Err(why)) => selection.held_back.push((name.clone(), why)),
-            None => selection.missing.push(name.clone()),
-        }
-    }
-    Ok(selection)
 }
 
 fn admit<'a>(gate: &'a Gate, record: &BuildRecord, accept: Accept) -> Result<Outgoing<'a>> {
@@ -84,13 +71,21 @@ impl Selection<'_> {
         operands: &[String],
         accept: Accept,
     ) -> Result<Selection<'a>> {
-        let engine = workspace.engine(&BuildOptions::OFFLINE)?;
-        let selection = select(&engine, gate, &workspace.lookup()?.targets(operands)?, accept)?;
+        let targets = workspace.lookup()?.targets(operands)?;
+        let built = workspace.engine(&BuildOptions::OFFLINE)?.finished_all(&targets)?;
         if gate.judge().is_err() && accept != Accept::Unvouched {
             workspace.ui().warn(NO_SIGNERS);
         }
-        for (_, why) in &selection.held_back {
-            workspace.ui().warn(&format!("held back: {}", why.line()));
+        let mut selection = Selection::default();
+        for name in targets {
+            match built.get(&name).map(|built| admit(gate, &built.record, accept)) {
+                Some(Ok(outgoing)) => selection.outgoing.push(outgoing),
+                Some(Err(why)) => {
+                    workspace.ui().warn(&format!("held back: {}", why.line()));
+                    selection.held_back.push(why);
+                }
+                None => selection.missing.push(name),
+            }
         }
         if !selection.missing.is_empty() {
             workspace.ui().note(&format!("not built here: {}", selection.missing.len()));
@@ -100,14 +95,14 @@ impl Selection<'_> {
 
     /// Fails unless every package is going out.
     pub fn require_all(&self) -> Result<()> {
-        if let Some((_, why)) = self.held_back.first() {
+        if let Some(why) = self.held_back.first() {
             return Err(why.clone());
         }
         if self.missing.is_empty() {
             return Ok(());
         }
-        let missing: Vec<&str> = self.missing.iter().map(Name::as_str).collect();
-        Err(Failure::failed(format!("not built here: {}", missing.join(", ")))
-            .suggest(format!("build {}", missing.join(" "))))
+
+        Err(Failure::failed(format!("not built here: {}", self.missing.iter().join(", ")))
+            .suggest(format!("build {}", self.missing.iter().join(" "))))
     }
 }

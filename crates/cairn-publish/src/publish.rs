@@ -5,29 +5,26 @@ pub(crate) mod state;
 
 pub use site::team;
 
-use crate::advisories::{self, Scanned};
 use crate::blobs::{Blobs, Stored};
-use crate::catalogue::{self, Entry, Release, Site, Version};
+use crate::catalogue::{self, Site};
 use crate::directory::{Directory, Error, blob_path};
-use crate::evidence;
 use crate::inventory::{self, Holdings, Inventory};
-use crate::metadata::{self, Metadata};
+use crate::metadata::{self, METADATA, Metadata, Published, RECIPE, SBOM};
 use crate::outgoing::Outgoing;
 use crate::release::{self, Target};
 use crate::repository::Repository;
-use crate::{contents, referrer, registry};
+use crate::sbom::Sbom;
+use crate::{advisories, contents, evidence, receipt, referrer, registry};
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, doing};
 use cairn_core::image::MAX_DOCUMENT;
-use cairn_core::index::Descriptor;
 use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
-use cairn_trust::destination;
 use cairn_trust::gate::Gate;
-use cairn_trust::inputs;
 use cairn_trust::verdict::Status;
+use cairn_trust::{destination, inputs};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -91,8 +88,7 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     let lacking = Vec::from_iter(lacking.into_iter().map(|(new, _)| new));
     let held = release::hold(&published, request.gate, &lacking, request.report);
     let gate = request.gate;
-    let mut trusted = gate.recorded().iter().filter(|(name, _)| gate.verdict(name).is_trusted());
-    let is_complete = trusted.all(|(name, image)| has(name, *image));
+    let is_complete = receipt::trusted(gate).into_iter().all(|(name, image)| has(name, *image));
     let mut targets = Vec::new();
     if held.is_none() {
         targets.extend(release::targets(gate).into_iter().filter(|one| has(&one.name, one.image)));
@@ -112,29 +108,26 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     // Only a directory serves the votes that podman counts.
     site.has_podman_policy =
         request.has_layers && evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
-    let mut run = Run {
+    let mut blobs = Blobs {
+        directory: &directory,
+        store: request.store,
+        report: request.report,
+        has_layers: request.has_layers,
+        checked: BTreeSet::new(),
+    };
+    if request.check_all {
+        blobs.check_all(&files);
+    }
+    let summary = Summary { repository: state.place(), is_complete, ..Summary::default() };
+    let run = Run {
         request,
         directory: &directory,
         site,
-        evidence,
-        versions: Vec::new(),
         moved: move_tags(&mut inventory, targets),
-        blobs: Blobs {
-            directory: &directory,
-            store: request.store,
-            report: request.report,
-            has_layers: request.has_layers,
-            checked: BTreeSet::new(),
-        },
-        index: Vec::new(),
-        entries: Vec::new(),
-        scanned: Vec::new(),
-        summary: Summary { repository: state.place(), is_complete, ..Summary::default() },
+        blobs,
+        summary,
     };
-    if request.check_all {
-        run.blobs.check_all(&files);
-    }
-    run.all(inventory, &state, &site::commit_time(request.root)).map_err(failed())
+    run.all(inventory, &state, evidence).map_err(failed())
 }
 
 /// Returns the images that have gained a tag.
@@ -156,20 +149,19 @@ struct Run<'a> {
     request: &'a Publication<'a>,
     directory: &'a Directory,
     site: Site,
-    evidence: Option<evidence::Update>,
-    /// Of the package that is being written.
-    versions: Vec<Version>,
     /// The images that gain a tag in this run.
     moved: BTreeSet<Digest>,
     blobs: Blobs<'a>,
-    index: Vec<Descriptor>,
-    entries: Vec<Entry>,
-    scanned: Vec<Scanned>,
     summary: Summary,
 }
 
 impl Run<'_> {
-    fn all(mut self, mut inventory: Inventory, state: &State, day: &str) -> Result<Summary, Error> {
+    fn all(
+        mut self,
+        mut inventory: Inventory,
+        state: &State,
+        evidence: Option<evidence::Update>,
+    ) -> Result<Summary, Error> {
         let (directory, request, prefix) = (self.directory, self.request, state.prefix());
         state.write(directory)?;
         // Votes are taken back first, so that no later failure leaves them in place.
@@ -181,7 +173,7 @@ impl Run<'_> {
         }
         let outgoing: BTreeMap<&Name, &Outgoing<'_>> =
             request.outgoing.iter().map(|one| (&one.record.name, one)).collect();
-        let (total, mut images) = (inventory.len(), Vec::new());
+        let total = inventory.len();
         for (done, (name, holdings)) in inventory.iter_mut().enumerate() {
             let new = outgoing.get(name).copied();
             if new.is_some() || request.check_all {
@@ -190,20 +182,32 @@ impl Run<'_> {
             if new.is_some() || holdings.paths.is_empty() {
                 holdings.paths.insert(format!("{prefix}{name}"));
             }
-            images.push(self.package(name, holdings, new)?);
+            let images = self.package(name, holdings, new)?;
+            self.site.images.insert(name.clone(), images);
         }
         directory.sync()?;
         // The evidence names images, so it follows them. It vouches for the new tags, so they follow it.
-        self.evidence.iter().try_for_each(|evidence| evidence.write(directory))?;
+        evidence.iter().try_for_each(|evidence| evidence.write(directory))?;
         directory.sync()?;
-        for ((name, holdings), whole) in inventory.iter().zip(&images) {
-            self.tags(name, holdings, whole)?;
+        let mut index = Vec::new();
+        for (name, holdings) in &inventory {
+            for (tag, images) in &holdings.tags {
+                let whole = |image| {
+                    self.site.images[name].iter().find(|one| one.digest() == image).map(|one| &one.stored)
+                };
+                // A tag with a damaged image stays as it is.
+                if let Some(images) = images.values().map(whole).collect::<Option<Vec<_>>>() {
+                    index.extend(registry::tag(directory, name, &holdings.paths, tag, &images)?);
+                }
+            }
+            for path in &holdings.paths {
+                registry::tag_list(directory, path, holdings.tags.keys().collect())?;
+            }
         }
-        advisories::write(directory, &self.site.repository, day, &self.scanned)?;
-        self.site.has_vex = directory.path("vex.json").exists();
-        catalogue::write(directory, &self.site, &self.entries)?;
-        site::copy_names(request.root, directory)?;
-        registry::top(directory, self.index)?;
+        let day = site::commit_time(request.root);
+        advisories::write(directory, &self.site.repository, &day, self.site.images.values().flatten())?;
+        catalogue::write(directory, &self.site)?;
+        registry::top(directory, index)?;
         directory.sync()?;
         Ok(self.summary)
     }
@@ -212,11 +216,7 @@ impl Run<'_> {
         let gate = self.request.gate;
         let verdict = gate.verdict_anywhere(name, *image);
         let lacks_snapshot = gate.judge().is_ok_and(|judge| judge.snapshot().is_err());
-        let keeps = match VoteAction::choose(verdict.status(), lacks_snapshot) {
-            VoteAction::Leave => return Ok(()),
-            VoteAction::Publish => true,
-            VoteAction::Remove => false,
-        };
+        let Some(keeps) = keeps_votes(verdict.status(), lacks_snapshot) else { return Ok(()) };
         let votes: &[Vec<u8>] = if keeps { &verdict.votes } else { &[] };
         for path in &holdings.paths {
             if registry::votes(self.directory, path, image, votes)? && !keeps && self.site.root.is_some() {
@@ -232,9 +232,9 @@ impl Run<'_> {
         name: &Name,
         holdings: &Holdings,
         new: Option<&Outgoing<'_>>,
-    ) -> Result<BTreeMap<Digest, Stored>, Error> {
+    ) -> Result<Vec<Published>, Error> {
         let thorough = self.request.check_all || new.is_some();
-        let mut whole = BTreeMap::new();
+        let mut whole = Vec::new();
         for image in &holdings.images {
             let new = new.filter(|new| new.permit.image() == *image);
             match self.blobs.image(image, thorough) {
@@ -248,40 +248,10 @@ impl Run<'_> {
                         self.summary.damaged.push(format!("{name}@{image}: {error}"));
                     }
                 }
-                stored => self.image(name, holdings, whole.entry(*image).or_insert(stored?), new)?,
+                stored => whole.push(self.image(name, holdings, stored?, new)?),
             }
-        }
-        let versions = std::mem::take(&mut self.versions);
-        if let Some(entry) = self.entries.last_mut().filter(|entry| entry.name == *name) {
-            let is_current =
-                |one: &&Version| matches!(one.verdict.status(), Status::Trusted | Status::Unsigned);
-            let current = versions.iter().filter(|one| one.is_latest()).filter(is_current);
-            let images: Vec<_> = current.map(|one| &whole[&one.image]).collect();
-            entry.index = match images[..] {
-                [] | [_] => None,
-                _ => Some(Digest::of(&registry::index_of(&images))),
-            };
-            entry.versions = versions;
         }
         Ok(whole)
-    }
-
-    fn tags(
-        &mut self,
-        name: &Name,
-        holdings: &Holdings,
-        whole: &BTreeMap<Digest, Stored>,
-    ) -> Result<(), Error> {
-        for (tag, images) in &holdings.tags {
-            // A tag with a damaged image stays as it is.
-            if let Some(images) = images.values().map(|image| whole.get(image)).collect::<Option<Vec<_>>>() {
-                self.index.extend(registry::tag(self.directory, name, &holdings.paths, tag, &images)?);
-            }
-        }
-        holdings
-            .paths
-            .iter()
-            .try_for_each(|path| registry::tag_list(self.directory, path, holdings.tags.keys().cloned()))
     }
 
     /// Writes all that names an image, each kind after what it names is on the disk.
@@ -289,63 +259,57 @@ impl Run<'_> {
         &mut self,
         name: &Name,
         holdings: &Holdings,
-        stored: &Stored,
+        stored: Stored,
         new: Option<&Outgoing<'_>>,
-    ) -> Result<(), Error> {
-        let (directory, image) = (self.directory, stored.image.manifest);
-        let is_latest = holdings.latest() == Some(image);
-        holdings.paths.iter().try_for_each(|path| registry::attach(directory, path, stored))?;
+    ) -> Result<Published, Error> {
+        let (directory, gate, digest) = (self.directory, self.request.gate, stored.image.manifest);
+        let has_page = holdings.latest() == Some(digest);
+        holdings.paths.iter().try_for_each(|path| registry::attach(directory, path, &stored))?;
         directory.sync()?;
-        let metadata = self.metadata(name, stored, new, is_latest)?;
-        let verdict = self.request.gate.verdict_anywhere(name, image);
-        let document = metadata.json(name, stored, &verdict);
-        directory.put(&metadata::path(name, &image), document.as_bytes())?;
-        self.votes(name, holdings, &image)?;
+        let metadata = self.metadata(name, &stored, new, has_page)?;
+        let image = Published {
+            name: name.clone(),
+            sbom: Sbom::read(&metadata.sboms),
+            verdict: gate.verdict_anywhere(name, digest),
+            tags: holdings.tags_of(&digest),
+            released: self.released(name, digest),
+            definition: metadata
+                .definition
+                .and_then(|hash| inputs::text(&gate.judge().ok()?.trust.evidence, &hash)),
+            stored,
+            metadata,
+            has_page,
+        };
+        directory.put(&image.path(METADATA), image.json())?;
+        if !image.sbom.components.is_empty() {
+            directory.put(&image.path(SBOM), image.sbom.document(name, &digest).to_string())?;
+        }
+        self.votes(name, holdings, &digest)?;
         for path in &holdings.paths {
-            registry::manifest(directory, path, &image.to_string(), &stored.manifest)?;
+            registry::manifest(directory, path, &digest.to_string(), &image.stored.manifest)?;
             // Provenance that cannot be written again stays as it is.
-            if metadata.definition.is_some()
-                || directory.json(&format!("v2/{path}/referrers/{image}")).is_none()
+            if image.metadata.definition.is_some()
+                || directory.json(&format!("v2/{path}/referrers/{digest}")).is_none()
             {
-                referrer::publish(
-                    directory,
-                    path,
-                    (&image, stored.manifest.len()),
-                    &metadata.referrers(name, &image),
-                )?;
+                referrer::publish(directory, path, &image.stored, &image.referrers())?;
             }
         }
         directory.sync()?;
-
-        let components = metadata.components();
-        let text = |definition| inputs::text(&self.request.gate.judge().ok()?.trust.evidence, &definition);
-        self.versions.push(Version {
-            image,
-            version: metadata::label(stored, "version"),
-            tags: holdings.tags_of(image),
-            platform: format!("{}/{}", stored.image.config.os, stored.image.config.architecture),
-            released: self.released(name, image),
-            verdict: verdict.clone(),
-            components: components.clone(),
-            definition: metadata.definition.and_then(text),
-        });
-        if is_latest {
-            directory.put(&format!("{name}/image.json"), document.as_bytes())?;
-            self.entries.push(metadata.entry(directory, name, stored, verdict));
+        if has_page {
+            directory.put(&format!("{name}/image.json"), image.json())?;
         }
-        self.scanned.push(Scanned { name: name.clone(), image, components });
         self.summary.images += 1;
-        self.summary.packed += stored.packed;
-        Ok(())
+        self.summary.packed += image.stored.packed;
+        Ok(image)
     }
 
-    fn released(&self, name: &Name, image: Digest) -> Option<Release> {
+    fn released(&self, name: &Name, image: Digest) -> Option<(i64, i64)> {
         let mut snapshots = self.request.gate.judge().ok()?.history().ok()?.snapshots();
         snapshots
             .find(|snapshot| {
                 snapshot.entries.iter().any(|entry| entry.image == image && entry.name == name.as_str())
             })
-            .map(|snapshot| Release { snapshot: snapshot.number, time: snapshot.created })
+            .map(|snapshot| (snapshot.number, snapshot.created))
     }
 
     /// What the directory knows of an image, brought up to date from its layers and the tree.
@@ -354,7 +318,7 @@ impl Run<'_> {
         name: &Name,
         stored: &Stored,
         new: Option<&Outgoing<'_>>,
-        is_latest: bool,
+        has_page: bool,
     ) -> Result<Metadata, Error> {
         let (request, image) = (self.request, stored.image.manifest);
         let kept = Metadata::read(self.directory, name, &image);
@@ -363,8 +327,8 @@ impl Run<'_> {
         let mut metadata = kept.unwrap_or_default();
         if read_layers {
             let contents = contents::read(&stored.image, |layer| self.blobs.layer(layer))?;
-            metadata.set_contents(&contents);
-            if is_latest {
+            (metadata.files, metadata.sboms) = (contents.files.len(), contents.sboms);
+            if has_page {
                 catalogue::files(self.directory, &self.site, name, &contents.files)?;
             }
         }
@@ -375,8 +339,7 @@ impl Run<'_> {
             let opaque = request.opaque.get(name).cloned().unwrap_or_default();
             let package = &request.tree.packages[name];
             metadata.describe(package, subject.definition, opaque);
-            self.directory
-                .put(&metadata::recipe_path(name, &image), redact(&package.recipe.text).as_bytes())?;
+            self.directory.put(&metadata::path(name, &image, RECIPE), redact(&package.recipe.text))?;
         }
         if let Some(new) = new
             && metadata.engine.is_empty()
@@ -387,27 +350,10 @@ impl Run<'_> {
     }
 }
 
-/// What happens to the published votes for an image.
-#[derive(Debug, PartialEq, Eq)]
-enum VoteAction {
-    Publish,
-    Remove,
-    Leave,
-}
-
-impl VoteAction {
-    fn choose(status: Status, lacks_snapshot: bool) -> VoteAction {
-        if status.is_rejected() {
-            VoteAction::Remove
-        } else if lacks_snapshot {
-            // Between two snapshots nothing is trusted. That alone must not lock clients out.
-            VoteAction::Leave
-        } else if status.keeps_votes() {
-            VoteAction::Publish
-        } else {
-            VoteAction::Remove
-        }
-    }
+/// Whether the site has an image's votes from now on. `None` leaves them as they are.
+fn keeps_votes(status: Status, lacks_snapshot: bool) -> Option<bool> {
+    // Between two snapshots nothing is trusted. That alone must not lock clients out.
+    if lacks_snapshot && !status.is_rejected() { None } else { Some(status.keeps_votes()) }
 }
 
 #[cfg(test)]
@@ -417,14 +363,14 @@ mod tests {
     #[test]
     fn a_missing_snapshot_neither_locks_clients_out_nor_delays_a_withdrawal() {
         for (status, lacks_snapshot, action) in [
-            (Status::Trusted, false, VoteAction::Publish),
-            (Status::Replaced, false, VoteAction::Publish),
-            (Status::Unvouched, false, VoteAction::Remove),
-            (Status::Refused, true, VoteAction::Leave),
-            (Status::Withdrawn, true, VoteAction::Remove),
-            (Status::Disputed, true, VoteAction::Remove),
+            (Status::Trusted, false, Some(true)),
+            (Status::Replaced, false, Some(true)),
+            (Status::Unvouched, false, Some(false)),
+            (Status::Refused, true, None),
+            (Status::Withdrawn, true, Some(false)),
+            (Status::Disputed, true, Some(false)),
         ] {
-            assert_eq!(VoteAction::choose(status, lacks_snapshot), action, "{status:?}");
+            assert_eq!(keeps_votes(status, lacks_snapshot), action, "{status:?}");
         }
     }
 }

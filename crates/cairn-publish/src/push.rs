@@ -68,8 +68,11 @@ impl Registry<'_> {
     /// Those of the targets whose images the registry has.
     pub fn present(&self, targets: Vec<Target>) -> Result<Vec<Target>> {
         let answers = parallel::map(&targets, REQUESTS_AT_ONCE, |one| self.has(&one.name, one.image));
-        let answers = answers.into_iter().collect::<Result<Vec<bool>>>()?;
-        Ok(targets.into_iter().zip(answers).filter(|(_, has)| *has).map(|(target, _)| target).collect())
+        targets
+            .into_iter()
+            .zip(answers)
+            .filter_map(|(target, has)| has.map(|has| has.then_some(target)).transpose())
+            .collect()
     }
 
     /// Sends the signatures, with the release unless that has to wait for images. Returns whether it went out.
@@ -105,7 +108,7 @@ impl Registry<'_> {
         if is_listed || Digest::of(&document) == *image {
             return Ok(());
         }
-        let platform = platforms::platform("linux", target.platform.as_str().trim_start_matches("linux/"));
+        let platform = platforms::platform("linux", target.platform.architecture());
         let mut entries = self.others(&to, &document, &platform)?;
         // A registry refuses an index with an image that somebody has deleted.
         entries.retain(|entry| entry.digest().is_some_and(|other| self.has(name, other).unwrap_or(true)));

@@ -13,6 +13,7 @@ use cairn_core::store::Store;
 use cairn_core::text::quote;
 use cairn_core::tree::Name;
 use cairn_trust::gate::Gate;
+use itertools::Itertools;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
@@ -126,7 +127,7 @@ pub fn trusted(gate: &Gate) -> Vec<(&Name, &Digest)> {
 }
 
 fn images(gate: &Gate) -> String {
-    trusted(gate).iter().map(|(_, image)| image.hex()).collect::<Vec<_>>().join(",")
+    trusted(gate).iter().map(|(_, image)| image.hex()).join(",")
 }
 
 /// A hash of the root, the snapshot in force, and the verdict and votes of each image in that.

@@ -5,6 +5,7 @@ use cairn_core::image::MANIFEST_TYPE;
 use cairn_core::index::Descriptor;
 use cairn_core::json::Value;
 
+use crate::blobs::Stored;
 use crate::directory::{Directory, Error, blob_path};
 use crate::registry;
 
@@ -12,20 +13,19 @@ use crate::registry;
 const EMPTY: &[u8] = b"{}";
 
 /// One document about an image.
-#[derive(Debug)]
 pub struct Referrer {
     /// As `application/spdx+json`.
     pub media_type: &'static str,
     /// What the file is called when somebody fetches it.
     pub title: String,
-    pub content: Vec<u8>,
+    pub content: String,
 }
 
 /// Puts the documents beside the image `subject`, and the list that names them.
 pub(crate) fn publish(
     directory: &Directory,
     repository: &str,
-    subject: (&Digest, usize),
+    subject: &Stored,
     referrers: &[Referrer],
 ) -> Result<(), Error> {
     let put = |bytes: &[u8]| {
@@ -35,9 +35,9 @@ pub(crate) fn publish(
     };
     let mut list = Vec::new();
     for Referrer { media_type, title, content } in referrers {
-        put(content)?;
+        put(content.as_bytes())?;
         put(EMPTY)?;
-        let layer = Descriptor::of(media_type, content)
+        let layer = Descriptor::of(media_type, content.as_bytes())
             .with_annotations(&[("org.opencontainers.image.title", title)]);
         let manifest = Value::object([
             ("schemaVersion", Value::from(2)),
@@ -45,7 +45,7 @@ pub(crate) fn publish(
             ("artifactType", (*media_type).into()),
             ("config", Descriptor::of("application/vnd.oci.empty.v1+json", EMPTY).into()),
             ("layers", Value::Array(vec![layer.into()])),
-            ("subject", Descriptor::new(MANIFEST_TYPE, *subject.0, subject.1 as u64).into()),
+            ("subject", Descriptor::of(MANIFEST_TYPE, &subject.manifest).into()),
         ])
         .compact();
         let digest = put(manifest.as_bytes())?;
@@ -56,5 +56,5 @@ pub(crate) fn publish(
         list.push(Descriptor::of(MANIFEST_TYPE, manifest.as_bytes()).with("artifactType", *media_type));
     }
     directory.sync()?;
-    registry::index(directory, &format!("v2/{repository}/referrers/{}", subject.0), list)
+    registry::index(directory, &format!("v2/{repository}/referrers/{}", subject.image.manifest), list)
 }

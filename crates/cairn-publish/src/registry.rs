@@ -5,7 +5,6 @@ use base64::prelude::BASE64_STANDARD;
 use cairn_core::digest::Digest;
 use cairn_core::image::{CREATED, MANIFEST_TYPE};
 use cairn_core::index::{Descriptor, INDEX_TYPE, Index, PLATFORM_REFERENCE, REFERENCE};
-use cairn_core::json::Value;
 use cairn_core::tree::Name;
 use cairn_trust::index::of_manifests;
 use serde_json::json;
@@ -17,9 +16,9 @@ use crate::platforms;
 
 /// Makes the blobs of an image those of a repository, with their compressed copies.
 pub fn attach(directory: &Directory, path: &str, stored: &Stored) -> Result<(), Error> {
-    for digest in stored.blobs() {
+    for digest in &stored.blobs {
         for ending in ["", ".gz"] {
-            directory.link(&(blob_path(&digest) + ending), &format!("v2/{path}/blobs/{digest}{ending}"))?;
+            directory.link(&(blob_path(digest) + ending), &format!("v2/{path}/blobs/{digest}{ending}"))?;
         }
     }
     Ok(())
@@ -76,40 +75,33 @@ pub fn index_of(images: &[&Stored]) -> Vec<u8> {
     of_manifests(images.iter().map(|stored| (platform(stored), &stored.manifest)))
 }
 
-pub fn tag_list(directory: &Directory, path: &str, tags: impl Iterator<Item = String>) -> Result<(), Error> {
-    directory
-        .put_json(&format!("v2/{path}/tags/list"), &json!({"name": path, "tags": Vec::from_iter(tags)}))
-        .map(drop)
+pub fn tag_list(directory: &Directory, path: &str, tags: Vec<&String>) -> Result<(), Error> {
+    directory.put(&format!("v2/{path}/tags/list"), json!({"name": path, "tags": tags}).to_string())
 }
 
-/// Replaces the votes for an image; gives whether that changed anything.
+/// Replaces the answer to "who signed this?", in which each vote is a binary OpenPGP message. Gives whether it changed.
 pub fn votes(directory: &Directory, path: &str, image: &Digest, votes: &[Vec<u8>]) -> Result<bool, Error> {
-    directory.put_json(&format!("extensions/v2/{path}/signatures/{image}"), &signatures(image, votes))
-}
-
-/// The answer to "who signed this?": each vote is a binary OpenPGP message.
-fn signatures(manifest: &Digest, votes: &[Vec<u8>]) -> serde_json::Value {
-    let entries = votes.iter().enumerate().map(|(index, vote)| {
-        let name = format!("{manifest}@{:032x}", index + 1);
-        json!({"schemaVersion": 2, "name": name, "type": "atomic", "content": BASE64_STANDARD.encode(vote)})
+    let entries = votes.iter().zip(1..).map(|(vote, number)| {
+        json!({"schemaVersion": 2, "name": format!("{image}@{number:032x}"), "type": "atomic", "content": BASE64_STANDARD.encode(vote)})
     });
-    json!({"signatures": Vec::from_iter(entries)})
-}
-
-fn platform(stored: &Stored) -> Value {
-    platforms::platform(&stored.image.config.os, &stored.image.config.architecture)
+    let (file, answer) = (
+        format!("extensions/v2/{path}/signatures/{image}"),
+        json!({"signatures": Vec::from_iter(entries)}).to_string(),
+    );
+    let is_new = !directory.holds(&file, answer.as_bytes());
+    directory.put(&file, answer).map(|()| is_new)
 }
 
 /// What `index.json` says of one tag.
 fn index_entry(annotation: &str, reference: &str, stored: &Stored) -> Descriptor {
     Descriptor::of(MANIFEST_TYPE, &stored.manifest)
         .with_annotations(&[("org.opencontainers.image.created", CREATED), (annotation, reference)])
-        .with("platform", platform(stored))
+        .with("platform", platforms::platform(&stored.image.config.os, &stored.image.config.architecture))
 }
 
 /// Writes an OCI index.
 pub fn index(directory: &Directory, file: &str, manifests: Vec<Descriptor>) -> Result<(), Error> {
-    directory.put(file, Index { manifests }.into_json().compact().as_bytes()).map(drop)
+    directory.put(file, Index { manifests }.into_json().compact())
 }
 
 /// The files that make the directory a layout and a registry.

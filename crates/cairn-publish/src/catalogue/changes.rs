@@ -1,14 +1,16 @@
 //! What changed from one published image of a package to the next.
 
-use super::Version;
-use crate::advisories::Component;
+use crate::metadata::Published;
 use cairn_trust::inputs;
+use itertools::Itertools;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Sentences that compare `new` with the image that was released before it on the same platform.
-pub fn since_previous(new: &Version, all: &[Version]) -> Vec<String> {
-    let earlier: Vec<_> =
-        all.iter().filter(|old| old.platform == new.platform && old.rank() < new.rank()).collect();
+pub fn since_previous(new: &Published, all: &[Published]) -> Vec<String> {
+    let earlier: Vec<_> = all
+        .iter()
+        .filter(|old| old.config().architecture == new.config().architecture && old.rank() < new.rank())
+        .collect();
     match earlier.iter().max_by_key(|old| old.rank()) {
         // Without snapshots, the order of several older images is not known.
         Some(old) if old.released.is_some() || earlier.len() == 1 => between(old, new),
@@ -16,15 +18,15 @@ pub fn since_previous(new: &Version, all: &[Version]) -> Vec<String> {
     }
 }
 
-fn between(old: &Version, new: &Version) -> Vec<String> {
+fn between(old: &Published, new: &Published) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut say = |start: &str, items: Vec<String>| {
         if !items.is_empty() {
             sentences.push(format!("{start} {}.", items.join(", ")));
         }
     };
-    if old.version != new.version {
-        say("Follows version", vec![old.version.clone()]);
+    if old.version() != new.version() {
+        say("Follows version", vec![old.version().to_owned()]);
     }
     let (before, after) = (versions(old), versions(new));
     let updated = after.iter().filter_map(|(name, version)| {
@@ -34,8 +36,9 @@ fn between(old: &Version, new: &Version) -> Vec<String> {
     for (start, has, lacks) in [("Adds", &after, &before), ("Removes", &before, &after)] {
         say(start, has.keys().filter(|name| !lacks.contains_key(*name)).map(ToString::to_string).collect());
     }
-    let fixed =
-        |version| -> BTreeSet<String> { components(version).flat_map(|one| one.fixed.clone()).collect() };
+    let fixed = |image: &Published| {
+        BTreeSet::from_iter(image.sbom.components.iter().flat_map(|one| one.fixed.clone()))
+    };
     say("Adds patches for", fixed(new).difference(&fixed(old)).cloned().collect());
     if let (Some(old), Some(new)) = (&old.definition, &new.definition) {
         let before = inputs::packages(old);
@@ -49,38 +52,23 @@ fn between(old: &Version, new: &Version) -> Vec<String> {
     sentences
 }
 
-fn components(version: &Version) -> impl Iterator<Item = &Component> {
-    version.components.iter().flat_map(|component| component.contains.iter().chain([component]))
-}
-
 /// The versions of each program and library in the image.
-fn versions(version: &Version) -> BTreeMap<&str, String> {
-    let mut all = BTreeMap::<&str, BTreeSet<&str>>::new();
-    for component in components(version) {
-        all.entry(&component.name).or_default().insert(&component.version);
-    }
-    all.into_iter().map(|(name, versions)| (name, Vec::from_iter(versions).join(" and "))).collect()
+fn versions(image: &Published) -> BTreeMap<&str, String> {
+    let all = image.sbom.components.iter().map(|one| (one.name(), one.version())).into_group_map();
+    all.into_iter().map(|(name, versions)| (name, versions.iter().sorted().dedup().join(" and "))).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::catalogue::Release;
-    use cairn_core::digest::Digest;
 
     /// `component` is a name, a version and fixed CVEs.
-    fn version(snapshot: i64, platform: &str, component: &str) -> Version {
-        let mut words = component.split(' ').map(str::to_owned);
-        let (name, version) = words.next().zip(words.next()).expect("two words");
-        Version {
-            platform: platform.to_owned(),
-            image: Digest::of(b""),
-            version: "1".to_owned(),
-            tags: Vec::new(),
-            released: Some(Release { snapshot, time: 0 }),
-            verdict: Default::default(),
-            components: vec![Component { name, version, fixed: words.collect(), ..Component::default() }],
-            definition: None,
+    fn version(snapshot: i64, platform: &str, component: &str) -> Published {
+        let (name, version) = component.split(' ').next_tuple().expect("two words");
+        let entry = serde_json::json!({"name": name, "versionInfo": version, "sourceInfo": format!("patched with {component}")});
+        Published {
+            released: Some((snapshot, 0)),
+            ..Published::example(platform, serde_json::json!({"packages": [entry]}))
         }
     }
 
@@ -89,7 +77,7 @@ mod tests {
         let (all, expected): (Vec<_>, Vec<_>) = [
             (version(5, "amd64", "tls 1"), "Adds tls. Removes ssl."),
             (version(1, "amd64", "ssl 1"), ""),
-            (version(2, "amd64", "ssl 1 CVE-2026-1"), "Adds patches for CVE-2026-1."),
+            (version(2, "amd64", "ssl 1 CVE-2026-1111"), "Adds patches for CVE-2026-1111."),
             (version(3, "arm64", "ssl 2"), ""),
             (version(4, "amd64", "ssl 2"), "Changes ssl from 1 to 2."),
         ]

@@ -1,6 +1,7 @@
 //! The lines that a visitor pastes to check an image.
 
-use super::{Entry, Site};
+use super::Site;
+use crate::metadata::Published;
 use cairn_core::text::quote;
 
 /// How to compile cairn itself from the team's tree.
@@ -11,7 +12,7 @@ pub fn compile(site: &Site) -> String {
 }
 
 /// How to build it from source.
-pub fn rebuild(site: &Site, entry: &Entry) -> String {
+pub fn rebuild(site: &Site, entry: &Published) -> String {
     let build = format!("cairn build {}", entry.name);
     let Some(source) = &site.team.source else { return build };
     let checkout =
@@ -32,13 +33,13 @@ pub enum Verification {
     },
 }
 
-pub fn verification(site: &Site, entry: &Entry) -> Verification {
+pub fn verification(site: &Site, entry: &Published) -> Verification {
     let Some(root) = site.root else { return Verification::Unsigned };
     let (image, name) = (site.pinned(entry), &entry.name);
     if site.url.is_empty() {
         return Verification::InDirectory(format!(
             "cairn verify {name}@{} --from . --root {root}",
-            entry.index.unwrap_or(entry.image)
+            site.pin(entry)
         ));
     }
     let from = format!("--from {} --root {root}", site.url);

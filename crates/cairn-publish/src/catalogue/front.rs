@@ -1,11 +1,15 @@
 //! The front page: how to get an image, and all of them.
 
-use super::{Entry, Site, check, html, usage};
+use super::{Site, check, html, usage};
+use crate::metadata::Published;
 use askama::Template;
 use cairn_core::date;
+use cairn_core::text::size;
 use cairn_core::url::is_http;
 use cairn_trust::verdict::{Status, Verdict};
-use std::collections::BTreeSet;
+use cairn_workspace::names::other_names;
+use itertools::Itertools;
+use std::collections::HashMap;
 
 /// The groups in the order in which people look for them.
 const GROUPS: [(&str, &str, &str); 6] = [
@@ -17,20 +21,16 @@ const GROUPS: [(&str, &str, &str); 6] = [
     ("modules", "Go and npm modules", "The dependencies of Go and Node programs, as source."),
 ];
 
-/// Other names that people search for.
-const ALIASES: [(&str, &str); 12] = [
+/// More words that people search for, by the first part of a package's name.
+const RELATED: [(&str, &str); 8] = [
     ("clang", "llvm c++ cpp"),
     ("gcc", "g++ c++ cpp"),
-    ("go", "golang"),
-    ("java", "jdk jre openjdk"),
-    ("node", "nodejs node.js javascript npm"),
+    ("node", "node.js javascript npm"),
     ("openjdk", "java jre"),
     ("openssl", "libssl tls"),
     ("postgresql", "psql pgsql"),
-    ("python", "python3 cpython"),
     ("ripgrep", "rg"),
     ("rust", "rustc rustlang cargo"),
-    ("sqlite", "sqlite3"),
 ];
 
 /// With more images than this, all groups but the first begin folded.
@@ -40,34 +40,34 @@ const MOST_UNFOLDED: usize = 24;
 #[template(path = "front.html")]
 pub struct FrontPage<'a> {
     pub site: &'a Site,
-    pub entries: &'a [Entry],
+    /// One for each page.
+    pub images: Vec<&'a Published>,
+    pub aliases: HashMap<&'a str, Vec<&'a str>>,
+    pub has_manual: bool,
 }
 
-/// The images of one group.
-struct Section<'a> {
-    group: &'a str,
-    title: &'a str,
-    about: &'a str,
-    entries: Vec<&'a Entry>,
+/// What Alpine and Debian call each package, by its name without the group. The names may have wildcards.
+pub fn aliases(site: &Site) -> HashMap<&str, Vec<&str>> {
+    let rows =
+        site.package_names.iter().flat_map(|table| table.lines()).filter(|line| !line.starts_with('#'));
+    // A slash marks the rows that say what pallets contain.
+    let rows = rows.filter_map(|line| line.split_once('\t')).filter(|(_, names)| !names.contains('/'));
+    // The other packages of a row are those that its first one needs.
+    rows.filter_map(|(packages, names)| Some((packages.split(' ').next()?.split_once('/')?.1, names)))
+        .into_group_map()
 }
 
 impl FrontPage<'_> {
     const HOME: &'static str = "./";
 
-    fn sections(&self) -> Vec<Section<'_>> {
-        let mut others: BTreeSet<&str> = self.entries.iter().map(|entry| entry.name.group()).collect();
-        let mut groups = GROUPS.to_vec();
-        groups.retain(|(group, ..)| others.remove(group));
-        groups.extend(others.into_iter().map(|group| (group, group, "")));
-        let members = |group| self.entries.iter().filter(|entry| entry.name.group() == group).collect();
+    /// Each group's name, title, description and images.
+    fn sections(&self) -> Vec<(&str, &str, &str, Vec<&Published>)> {
+        let mut members = self.images.iter().copied().into_group_map_by(|image| image.name.group());
+        let others = self.images.iter().map(|image| (image.name.group(), image.name.group(), ""));
+        let groups = GROUPS.into_iter().chain(others);
         groups
-            .into_iter()
-            .map(|(group, title, about)| Section { group, title, about, entries: members(group) })
+            .filter_map(|(group, title, about)| Some((group, title, about, members.remove(group)?)))
             .collect()
-    }
-
-    fn is_short(&self) -> bool {
-        self.entries.len() <= MOST_UNFOLDED
     }
 
     fn paragraphs(&self) -> Vec<String> {
@@ -76,17 +76,21 @@ impl FrontPage<'_> {
     }
 
     fn rests_on(&self, words: &str) -> bool {
-        self.entries.iter().flat_map(|entry| &entry.opaque).any(|line| line.contains(words))
+        self.images.iter().flat_map(|image| &image.metadata.opaque).any(|line| line.contains(words))
     }
 
     fn example(&self) -> Option<String> {
-        let named = |name: &str| self.entries.iter().find(|entry| entry.name.as_str() == name);
-        let entry = named("pallet/python").or_else(|| named("core/busybox")).or(self.entries.first())?;
-        Some(usage::of(self.site, entry)?.line)
+        let usable = self.images.iter().filter(|image| !image.verdict.status().is_rejected());
+        let image = usable
+            .min_by_key(|image| (image.name.as_str() != "pallet/python", image.name.group() != "pallet"))?;
+        Some(
+            usage::start(self.site, image)
+                .map_or_else(|| usage::in_dockerfile(self.site, image), |start| start.line),
+        )
     }
 
     fn trusted(&self) -> usize {
-        self.entries.iter().filter(|entry| entry.verdict.is_trusted()).count()
+        self.images.iter().filter(|image| image.verdict.is_trusted()).count()
     }
 
     /// Any scheme but HTTP could run a script when it is clicked.
@@ -94,13 +98,20 @@ impl FrontPage<'_> {
         self.site.team.source.as_deref().filter(|url| is_http(url))
     }
 
-    /// What the search finds an image by.
-    fn keywords(&self, entry: &Entry) -> String {
-        let stem = entry.name.base().split('-').next().unwrap_or_default();
-        let mut words = vec![entry.name.as_str(), &entry.about];
-        words.extend(ALIASES.iter().filter(|(base, _)| *base == stem).map(|(_, aliases)| *aliases));
-        words.extend(self.site.team.keywords.get(entry.name.as_str()).map(String::as_str));
-        words.join(" ").replace('`', "")
+    /// The names that mean this image elsewhere, and the words that the team has added.
+    fn names(&self, image: &Published) -> String {
+        let stem = image.name.base().split('-').next();
+        let mut names = Vec::from_iter(other_names(&image.name).map(|names| -> &str { names }));
+        names.extend(self.aliases.get(image.name.base()).into_iter().flatten());
+        names.extend(RELATED.iter().filter(|(base, _)| Some(*base) == stem).map(|(_, words)| words));
+        names.extend(self.site.team.keywords.get(image.name.as_str()).map(String::as_str));
+        names.join(" ").replace('~', "").split_whitespace().filter(|name| *name != "-").unique().join(" ")
+    }
+
+    /// Those of all its published images, and of the index that its page shows.
+    fn digests(&self, image: &Published) -> String {
+        let all = self.site.images[&image.name].iter().map(|one| *one.digest());
+        all.chain([self.site.pin(image)]).unique().map(|digest| digest.hex()).join(" ")
     }
 }
 

@@ -1,4 +1,4 @@
-//! What all templates share: escaping, badges, sentences and sizes.
+//! What all templates share: escaping, badges and sentences.
 
 use askama::filters::Escaper;
 use cairn_trust::verdict::Verdict;
@@ -51,21 +51,6 @@ pub fn sentence(text: &str) -> String {
     letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
-/// `20.7 MB`
-pub fn size(bytes: u64) -> String {
-    let (unit, name) = match bytes {
-        ..1_000_000 => (1_000, "kB"),
-        1_000_000..1_000_000_000 => (1_000_000, "MB"),
-        _ => (1_000_000_000, "GB"),
-    };
-    let tenths = (bytes * 10).div_ceil(unit);
-    if tenths < 100 {
-        format!("{}.{} {name}", tenths / 10, tenths % 10)
-    } else {
-        format!("{} {name}", tenths / 10)
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -83,12 +68,5 @@ mod tests {
         }
         assert_eq!(escape("<b onclick='x'>&\""), "&lt;b onclick=&#39;x&#39;&gt;&amp;&quot;");
         assert_eq!(escape("a\u{202e}b\u{1b}[2J"), "a\\u{202e}b\\u{1b}[2J");
-    }
-
-    #[test]
-    fn sizes_are_short() {
-        assert_eq!(size(167), "0.2 kB");
-        assert_eq!(size(20_738_560), "20 MB");
-        assert_eq!(size(2_050_000), "2.1 MB");
     }
 }

@@ -1,21 +1,28 @@
 //! The page of one image, and the list of its files.
 
 use super::check::{self, Verification};
-use super::picture::{self, Picture};
-use super::{Entry, File, Site, Version, changes, html, usage};
-use crate::directory::{blob_path, source_path};
+use super::{Site, changes, html, upstream, usage};
+use crate::directory::{Directory, source_path};
+use crate::metadata::{Published, RECIPE, SBOM};
 use askama::Template;
 use cairn_core::date;
+use cairn_core::digest::Digest;
+use cairn_core::tar::{Entry, Kind};
+use cairn_core::text::size;
 use cairn_core::tree::Name;
+use cairn_core::url::is_http;
 use cairn_trust::verdict::Status;
+use itertools::Itertools;
 
 #[derive(Template)]
 #[template(path = "package.html")]
 pub struct PackagePage<'a> {
     pub site: &'a Site,
-    pub entry: &'a Entry,
-    pub upstream: Option<String>,
-    pub picture: Picture<'a>,
+    pub directory: &'a Directory,
+    pub image: &'a Published,
+    /// The packages that are built from it.
+    pub users: Vec<&'a Name>,
+    pub has_manual: bool,
 }
 
 #[derive(Template)]
@@ -23,40 +30,45 @@ pub struct PackagePage<'a> {
 pub struct FilesPage<'a> {
     pub site: &'a Site,
     pub name: &'a Name,
-    pub files: &'a [File],
+    pub files: &'a [Entry],
 }
 
 impl FilesPage<'_> {
     const HOME: &'static str = PackagePage::HOME;
 }
 
+/// A file's path, and where it leads if it is a link.
+fn describe(file: &Entry) -> String {
+    let line = match &file.kind {
+        Kind::Symlink { target } => [&file.path, " → ".as_bytes(), target].concat(),
+        Kind::Hardlink { target } => [&file.path, " → /".as_bytes(), target].concat(),
+        _ => file.path.clone(),
+    };
+    String::from_utf8_lossy(&line).into_owned()
+}
+
 impl PackagePage<'_> {
     const HOME: &'static str = "../../";
 
-    fn witnesses(&self) -> &[cairn_trust::witness::Witness] {
-        self.site.witnesses.get(&self.entry.image).map_or(&[], Vec::as_slice)
-    }
-
     /// The images under `latest`, and then the others from the newest on.
-    fn history(&self) -> Vec<&Version> {
-        let mut versions = Vec::from_iter(&self.entry.versions);
-        versions.sort_by_key(|version| (std::cmp::Reverse(version.rank()), &version.platform));
-        versions
+    fn history(&self) -> impl Iterator<Item = &Published> {
+        let all = self.site.images[&self.image.name].iter();
+        all.sorted_by_key(|one| (std::cmp::Reverse(one.rank()), &one.config().architecture))
     }
 
     /// The platforms that the lines on the page work on.
     fn platforms(&self) -> String {
-        let is_pinned =
-            |one: &&Version| one.image == self.entry.image || self.entry.index.is_some() && one.is_latest();
-        let mut names =
-            Vec::from_iter(self.entry.versions.iter().filter(is_pinned).map(|one| one.platform.as_str()));
-        names.sort_unstable();
-        names.join(" and ")
+        self.site.pinned_images(self.image).into_iter().map(platform).sorted().join(" and ")
+    }
+
+    /// The link to a source, if this site has it.
+    fn source(&self, hash: Option<Digest>) -> Option<String> {
+        Some(source_path(&hash?)).filter(|path| self.directory.path(path).exists())
     }
 
     /// A CSS class and a sentence.
     fn verdict(&self) -> (&'static str, &'static str) {
-        match self.entry.verdict.status() {
+        match self.image.verdict.status() {
             Status::Trusted => ("good", "Enough people have rebuilt it and got these bytes."),
             Status::Replaced => ("wait", "This image was trusted. Its successor is not published yet."),
             Status::Unsigned => ("wait", "Nobody has signed this image."),
@@ -68,15 +80,6 @@ impl PackagePage<'_> {
     }
 }
 
-/// How the image starts, as far as it says so.
-fn runs(entry: &Entry) -> Vec<(&'static str, String)> {
-    let config = &entry.config;
-    let command = [&config.entrypoint, &config.cmd].into_iter().flatten().flatten();
-    let all = [
-        ("Starts", command.cloned().collect::<Vec<_>>().join(" ")),
-        ("User", config.user.clone()),
-        ("Ports", config.exposed_ports.iter().cloned().collect::<Vec<_>>().join(", ")),
-        ("Volumes", config.volumes.iter().cloned().collect::<Vec<_>>().join(", ")),
-    ];
-    all.into_iter().filter(|(_, value)| !value.is_empty()).collect()
+fn platform(image: &Published) -> String {
+    format!("{}/{}", image.config().os, image.config().architecture)
 }

@@ -1,7 +1,9 @@
-//! The line that starts a pallet, or that copies any other package.
+//! The lines that start an image, and that use it in a Dockerfile.
 
-use super::{Entry, Site};
+use super::Site;
+use crate::metadata::Published;
 use cairn_core::image::Config;
+use cairn_core::layout;
 use cairn_core::text::quote;
 
 pub struct Usage {
@@ -10,31 +12,24 @@ pub struct Usage {
     pub advice: &'static str,
 }
 
-/// How to use exactly this image. Nothing for one that must not be used.
-pub fn of(site: &Site, entry: &Entry) -> Option<Usage> {
+/// How to begin a Dockerfile with a pallet, or to add any other package. The tag tells readers the version.
+pub fn in_dockerfile(site: &Site, entry: &Published) -> String {
+    let image = format!("{}:{}@{}", site.address(entry), layout::tag(entry.version()), site.pin(entry));
+    if entry.name.group() == "pallet" { format!("FROM {image}") } else { format!("COPY --from={image} . /") }
+}
+
+/// How to start exactly this image, if it is meant for that.
+pub fn start(site: &Site, entry: &Published) -> Option<Usage> {
     let image = site.pinned(entry);
-    if entry.verdict.status().is_rejected() {
-        None
-    } else if let Some(line) = site.team.usage.get(entry.name.as_str()) {
-        Some(Usage { line: line.replace("{image}", &image), advice: "" })
-    } else if entry.name.group() == "pallet" {
-        Some(of_pallet(entry.name.base(), &entry.config, &image))
-    } else {
-        Some(Usage { line: format!("COPY --from={image} . /"), advice: "Add this line to your Dockerfile." })
+    match site.team.usage.get(entry.name.as_str()) {
+        Some(line) => Some(Usage { line: line.replace("{image}", &image), advice: "" }),
+        None if entry.name.group() == "pallet" => of_pallet(entry.name.base(), entry.config(), &image),
+        None => None,
     }
 }
 
-fn of_pallet(name: &str, config: &Config, image: &str) -> Usage {
-    let has_command = [&config.entrypoint, &config.cmd].into_iter().flatten().any(|words| !words.is_empty());
-    let [options, arguments, advice] = match row(name) {
-        Some(row) => row,
-        None if has_command => ["--rm -it", "", ""],
-        None => {
-            let advice =
-                "It has no command of its own. Begin a Dockerfile with this line, and add your program.";
-            return Usage { line: format!("FROM {image}"), advice };
-        }
-    };
+fn of_pallet(name: &str, config: &Config, image: &str) -> Option<Usage> {
+    let [options, arguments, advice] = row(name).or(command(config).first().map(|_| ["--rm -it", "", ""]))?;
     let mut line = format!("docker run {options}");
     let has_chosen_ports = options.contains("-p ");
     if !has_chosen_ports {
@@ -47,7 +42,12 @@ fn of_pallet(name: &str, config: &Config, image: &str) -> Usage {
         let volume = format!("{name}{path}").replace(|letter: char| !letter.is_ascii_alphanumeric(), "-");
         line += &format!(" -v {}", quote(&format!("{volume}:{path}")));
     }
-    Usage { line: format!("{line} {image} {arguments}").trim_end().to_owned(), advice }
+    Some(Usage { line: format!("{line} {image} {arguments}").trim_end().to_owned(), advice })
+}
+
+/// What an image starts.
+pub fn command(config: &Config) -> Vec<String> {
+    [&config.entrypoint, &config.cmd].into_iter().flatten().flatten().cloned().collect()
 }
 
 /// Options, arguments and advice.
@@ -73,15 +73,15 @@ mod tests {
             ..shell.clone()
         };
         let hostile = Config { volumes: ["/a;b".into()].into(), ..shell.clone() };
+        assert!(of_pallet("static", &bare, "IMAGE").is_none());
         for (name, config, end) in [
-            ("static", &bare, "FROM IMAGE"),
             ("go", &shell, " IMAGE version"),
             ("go-dev", &shell, "docker run --rm -it IMAGE"),
             ("postgresql-18", &server, ":5432 -e POSTGRES_PASSWORD=change-me -v postgresql-18-db:/db IMAGE"),
             ("own", &server, " -p 127.0.0.1:53:53/udp -v own-db:/db IMAGE"),
             ("own", &hostile, " -v 'own-a-b:/a;b' IMAGE"),
         ] {
-            let line = of_pallet(name, config, "IMAGE").line;
+            let line = of_pallet(name, config, "IMAGE").expect("it has a command").line;
             assert!(line.ends_with(end), "{line}");
         }
     }

@@ -14,12 +14,12 @@ use super::admitted::{Package, Version};
 use super::{Export, indented, voters};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use cairn_core::atomic::write_whole;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::failure::Result;
 use cairn_core::text::count;
 use cairn_core::tree::Name;
 use cairn_trust::envelope::parts::{KeyNumbers, key_numbers};
 use cairn_trust::people::{Key, KeyKind, Person, Role};
+use itertools::Itertools;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_encode};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,22 +47,19 @@ fn note_ed25519(export: &Export<'_>) {
     };
     let people = export.trust.people.with(Role::Reproducer);
     let affected = people.filter(|person| person.keys.iter().any(|key| is_ed25519(person, key)));
-    let names: Vec<&str> = affected.map(|person| person.id.as_str()).collect();
+    let names = affected.map(|person| &person.id).join(", ");
     if !names.is_empty() {
         export.output.note(&format!(
-            "a skopeo without GPGME, such as user/skopeo, cannot check the Ed25519 votes of {}; \
-             use your distribution's skopeo, or cairn verify",
-            names.join(", ")
+            "a skopeo without GPGME, such as user/skopeo, cannot check the Ed25519 votes of {names}; \
+             use your distribution's skopeo, or cairn verify"
         ));
     }
 }
 
 /// Writes all of it; gives the number of signatures in the lookaside.
 pub fn write(export: &Export<'_>) -> Result<usize> {
-    let dir = &export.dir;
     let places = export.places()?;
-    let groups = groups(export);
-    for group in groups.into_iter().filter(|group| !is_expressible(export, group)) {
+    for group in groups(export).into_iter().filter(|group| !is_expressible(export, group)) {
         export.output.note(&format!(
             "podman and skopeo will reject new images of {group}: too few reproducers have OpenPGP keys"
         ));
@@ -70,18 +67,18 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     note_uncheckable(export);
     note_ed25519(export);
     let with_files = policy(export, &|set| {
-        let path = dir.join("keyrings").join(format!("{}.gpg", super::set_name(set)));
-        write_whole(&path, &export.keyring(set)?)?;
-        Ok(("keyPath", path.to_string_lossy().into_owned()))
+        let file = format!("keyrings/{}.gpg", super::set_name(set));
+        export.write(&file, export.keyring(set)?)?;
+        Ok(("keyPath", export.dir.join(file).to_string_lossy().into_owned()))
     })?;
-    write_whole(&dir.join("policy.json"), indented(&with_files).as_bytes())?;
+    export.write("policy.json", with_files)?;
     // For other machines, which have no keyrings/.
-    write_whole(&dir.join("policy-with-keys.json"), self_contained(export)?.as_bytes())?;
+    export.write("policy-with-keys.json", self_contained(export)?)?;
     let mut registries = "docker:\n".to_owned();
     for place in &places {
-        registries += &format!("  {place}:\n    lookaside: file://{}/lookaside\n", url(dir));
+        registries += &format!("  {place}:\n    lookaside: file://{}/lookaside\n", url(&export.dir));
     }
-    write_whole(&dir.join("registries.d/cairn.yaml"), registries.as_bytes())?;
+    export.write("registries.d/cairn.yaml", registries)?;
     // The clients leave the registry's host out of the path.
     let paths: BTreeSet<&str> =
         places.iter().map(|place| place.split_once('/').map_or("", |(_, path)| path)).collect();
@@ -89,7 +86,7 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
     for (name, package) in &export.packages {
         // A current image that is not trusted is rejected by the policy, whatever votes it has.
         for version in package.versions.iter().filter(|one| one.status.keeps_votes() || one.is_current) {
-            signatures += write_lookaside(dir, name, version, &paths)?;
+            signatures += write_lookaside(export, name, version, &paths)?;
         }
         note_missing_tag(export, name, package);
     }
@@ -99,15 +96,21 @@ pub fn write(export: &Export<'_>) -> Result<usize> {
 /// The policy with the keys inside.
 pub fn self_contained(export: &Export<'_>) -> Result<String> {
     let keys = |set: &[&Person]| Ok(("keyData", BASE64_STANDARD.encode(export.keyring(set)?)));
-    Ok(indented(&policy(export, &keys)?))
+    policy(export, &keys)
 }
 
 /// What clients may accept; `keys` gives a keyring in the policy's words.
-fn policy(export: &Export<'_>, keys: &dyn Fn(&[&Person]) -> Result<Keys>) -> Result<Value> {
+fn policy(export: &Export<'_>, keys: &dyn Fn(&[&Person]) -> Result<Keys>) -> Result<String> {
     let (mut rules, mut quorums) = (BTreeMap::new(), BTreeMap::new());
     for group in groups(export) {
         if is_expressible(export, group) {
-            quorums.insert(group, requirements(export, group, keys)?);
+            // A keyring for every set of people of whom one must have signed.
+            let sets = super::sets(
+                &voters(export.trust),
+                export.reproducers(group),
+                &format!("reproducers of {group}"),
+            )?;
+            quorums.insert(group, sets.iter().map(|set| keys(set)).collect::<Result<Vec<_>>>()?);
         }
         // This rule is for the packages that the export does not know.
         let rule = match quorums.get(group) {
@@ -123,7 +126,7 @@ fn policy(export: &Export<'_>, keys: &dyn Fn(&[&Person]) -> Result<Keys>) -> Res
     for (scope, rule) in &rules {
         scopes.extend(places.iter().map(|place| (format!("{place}/{scope}"), rule.at(place, places[0]))));
     }
-    Ok(json!({"default": [{"type": "reject"}], "transports": {"docker": scopes}}))
+    Ok(indented(&json!({"default": [{"type": "reject"}], "transports": {"docker": scopes}})))
 }
 
 /// The rules for one name, by scope. `quorum` is that of its group, if podman can check it.
@@ -222,7 +225,7 @@ fn groups<'a>(export: &Export<'a>) -> BTreeSet<&'a str> {
 
 /// Whether enough people have keys that podman can check.
 fn is_expressible(export: &Export<'_>, group: &str) -> bool {
-    voters(export.trust).len() >= export.trust.policy.group(group).reproducers as usize
+    voters(export.trust).len() >= export.reproducers(group)
 }
 
 /// A retired key is in no keyring, because podman would accept whatever it signs later. An image that needs
@@ -231,24 +234,13 @@ fn with_retired_keys(export: &Export<'_>, name: &Name, version: &Version) -> Res
     let mut voted: Vec<_> =
         version.verdict.vote_keys.iter().filter_map(|key| export.trust.people.owner(key)).collect();
     voted.sort_by_key(|(_, key)| key.revoked.is_some());
-    let need = export.trust.policy.group(name.group()).reproducers as usize;
+    let need = export.reproducers(name.group());
     voted.truncate(need);
     if voted.len() < need || voted.iter().all(|(_, key)| key.revoked.is_none()) {
         return Ok(None);
     }
     let keys = |key| Ok(("keyData", BASE64_STANDARD.encode(export.certificates(std::iter::once(key))?)));
     voted.into_iter().map(keys).collect::<Result<_>>().map(Some)
-}
-
-/// A repository, if it is an image's name: it becomes a path and a line of YAML.
-pub fn plain<'a>(repository: &'a str, said: &str) -> Result<&'a str> {
-    let letter = |b: u8| b.is_ascii_alphanumeric() || matches!(b, b'.' | b'-' | b'_' | b':');
-    let part = |p: &str| !p.is_empty() && p.bytes().all(letter) && !p.bytes().all(|b| b == b'.');
-    match repository.split('/').all(part) {
-        true => Ok(repository),
-        false => Err(Failure::failed(format!("{said} is not a name that podman knows"))
-            .hint("write it as HOST/PATH, without https://")),
-    }
 }
 
 /// A path as a URL has it.
@@ -264,28 +256,21 @@ fn url(path: &Path) -> String {
     percent_encode(path.as_os_str().as_bytes(), ESCAPED).to_string()
 }
 
-/// A keyring for every set of people of whom one must have signed.
-fn requirements(
-    export: &Export<'_>,
-    group: &str,
-    keys: &dyn Fn(&[&Person]) -> Result<Keys>,
-) -> Result<Vec<Keys>> {
-    let people = voters(export.trust);
-    let need = export.trust.policy.group(group).reproducers as usize;
-    let sets = super::sets(&people, need, &format!("reproducers of {group}"))?;
-    sets.iter().map(|set| keys(set)).collect()
-}
-
 /// `REPOSITORY@sha256=HEX/signature-N`, without gaps and only of people who vote: a gap
 /// or a file that is no signature makes the clients refuse the image. One signature for
 /// each person is enough for them.
-fn write_lookaside(dir: &Path, name: &Name, version: &Version, paths: &BTreeSet<&str>) -> Result<usize> {
+fn write_lookaside(
+    export: &Export<'_>,
+    name: &Name,
+    version: &Version,
+    paths: &BTreeSet<&str>,
+) -> Result<usize> {
     let votes = &version.verdict.votes;
-    for path in paths {
-        let target = dir.join("lookaside").join(path).join(format!("{name}@sha256={}", version.image.hex()));
-        for (index, vote) in votes.iter().enumerate() {
-            write_whole(&target.join(format!("signature-{}", index + 1)), vote)?;
-        }
+    for (path, (vote, number)) in paths.iter().cartesian_product(votes.iter().zip(1..)) {
+        export.write(
+            &format!("lookaside/{path}/{name}@sha256={}/signature-{number}", version.image.hex()),
+            vote,
+        )?;
     }
     Ok(votes.len())
 }
@@ -293,6 +278,7 @@ fn write_lookaside(dir: &Path, name: &Name, version: &Version, paths: &BTreeSet<
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::export::plain;
 
     #[test]
     fn no_name_or_path_can_add_a_line_to_podmans_settings() {

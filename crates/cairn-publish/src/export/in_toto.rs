@@ -12,67 +12,65 @@
 //! key of his own, having verified the tree.
 
 use super::{Export, indented, openpgp, voters};
-use cairn_core::atomic::write_whole;
-use cairn_core::date;
 use cairn_core::failure::{Result, doing};
-use cairn_core::json::Value;
+use cairn_core::{date, json};
 use cairn_sign::in_toto::{DEFINITION, MANIFEST, STEP};
 use cairn_trust::directory;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::envelope::parts::{Detached, KeyNumbers, detach, key_numbers};
-use cairn_trust::people::Person;
+use cairn_trust::people::{Key, Person};
 use cairn_trust::subject::Subject;
-use serde_json::json;
+use serde_json::{Value, json};
 
 /// A person's link, ready to be written.
 struct Link {
     fingerprint: String,
     /// What it says came out.
-    image: Option<String>,
+    image: Value,
     text: String,
 }
 
 /// Writes all layouts; gives the number of links.
 pub fn write(export: &Export<'_>) -> Result<usize> {
-    let mut links = 0;
-    for (subject, verdict) in &export.subjects {
-        links += package(export, subject, !verdict.is_trusted())?;
-    }
-    Ok(links)
+    export
+        .gate
+        .subjects()
+        .iter()
+        .filter(|subject| subject.image.is_some())
+        .map(|subject| package(export, subject))
+        .sum()
 }
 
-fn package(export: &Export<'_>, subject: &Subject, refused: bool) -> Result<usize> {
-    let dir = export.dir.join("in-toto").join(subject.name.as_str().replacen('/', "-", 1));
-    let mut keys = Vec::new();
-    let mut links = Vec::new();
+fn package(export: &Export<'_>, subject: &Subject) -> Result<usize> {
+    let (dir, mut keys, mut links) =
+        (format!("in-toto/{}", subject.name.flat()), serde_json::Map::new(), Vec::new());
     for person in voters(export.trust) {
         let link = link(export, subject, person)?;
-        let first = openpgp(person).next().map(|key| key.fingerprint.clone());
-        let used = link.as_ref().map(|link| link.fingerprint.clone()).or(first);
-        let key = openpgp(person).find(|key| Some(&key.fingerprint) == used.as_ref());
-        let Some(key) = key else { continue };
-        match key_numbers(export.trust.key_file(person, key)).map_err(doing("read a key"))? {
-            Some(numbers) => keys.push((key.fingerprint.clone(), public_key(&key.fingerprint, numbers))),
-            None => {
-                export.output.note(&format!("in-toto: {}'s key type is not supported", person.id));
-                continue;
-            }
-        }
+        let is_used = |key: &&Key| link.as_ref().is_none_or(|link| link.fingerprint == key.fingerprint);
+        let Some(key) = openpgp(person).find(is_used) else { continue };
+        let Some(numbers) = key_numbers(export.trust.key_file(person, key)).map_err(doing("read a key"))?
+        else {
+            export.output.note(&format!("in-toto: {}'s key type is not supported", person.id));
+            continue;
+        };
+        keys.insert(key.fingerprint.clone(), public_key(&key.fingerprint, numbers));
         links.extend(link);
     }
-    let threshold = export.trust.policy.group(subject.name.group()).reproducers;
+    let threshold = export.reproducers(subject.name.group());
     // in-toto knows nothing of snapshots, reviews and disputes: where it would accept what
     // cairn refuses, it gets no links. If they differ, it sees that itself (but not for a
     // threshold of 1).
     let differ = threshold > 1 && links.iter().any(|link| link.image != links[0].image);
-    if refused && !differ && links.len() >= threshold as usize {
+    if !export.gate.verdict(&subject.name).is_trusted() && !differ && links.len() >= threshold {
         links.clear();
     }
     for link in &links {
-        write_whole(&dir.join(format!("{STEP}.{:.8}.link", link.fingerprint)), link.text.as_bytes())?;
+        export.write(&format!("{dir}/{STEP}.{:.8}.link", link.fingerprint), &link.text)?;
     }
-    let layout = layout(keys, threshold, export.trust.root.expires);
-    write_whole(&dir.join("root.layout"), indented(&layout).as_bytes())?;
+    export.write(
+        &format!("{dir}/root.layout"),
+        indented(&layout(keys, threshold, export.trust.root.expires)),
+    )?;
     Ok(links.len())
 }
 
@@ -90,15 +88,12 @@ fn link(export: &Export<'_>, subject: &Subject, person: &Person) -> Result<Optio
         if !good {
             continue;
         }
-        let hash = |link: &Value, of: &str, name: &str| {
-            Some(link.get(of)?.get(name)?.get("sha256")?.as_str()?.to_owned())
-        };
-        let about = |link: &Value| hash(link, "materials", DEFINITION) == Some(subject.definition.hex());
         let Ok(detached) = detach(&bytes) else { continue };
-        if let Some(signed) = Value::parse(&detached.payload).ok().filter(about) {
-            let image = hash(&signed, "products", MANIFEST);
-            let fingerprint = key.fingerprint.clone();
-            let text = metablock(signed, &fingerprint, &detached).compact();
+        let signed: Value = json::from_slice(&detached.payload).unwrap_or_default();
+        if signed["materials"][DEFINITION]["sha256"] == subject.definition.hex() {
+            let (image, fingerprint) =
+                (signed["products"][MANIFEST]["sha256"].clone(), key.fingerprint.clone());
+            let text = metablock(signed, &fingerprint, &detached).to_string();
             return Ok(Some(Link { fingerprint, image, text }));
         }
     }
@@ -113,18 +108,16 @@ fn metablock(signed: Value, fingerprint: &str, detached: &Detached) -> Value {
         _ => number.clone(),
     };
     let values: Vec<u8> = detached.numbers.iter().flat_map(wide).collect();
-    let signature = Value::object([
-        ("keyid", Value::from(fingerprint)),
-        ("other_headers", hex(&detached.head).into()),
-        ("signature", hex(&values).into()),
-    ]);
-    Value::object([("signatures", Value::Array(vec![signature])), ("signed", signed)])
+    let signature = json!({"keyid": fingerprint, "other_headers": hex::encode(&detached.head), "signature": hex::encode(values)});
+    json!({"signatures": [signature], "signed": signed})
 }
 
-fn public_key(fingerprint: &str, numbers: KeyNumbers) -> serde_json::Value {
+fn public_key(fingerprint: &str, numbers: KeyNumbers) -> Value {
     let (kind, method, public) = match numbers {
-        KeyNumbers::Ed25519(q) => ("eddsa", "pgp+eddsa-ed25519", json!({"q": hex(&q)})),
-        KeyNumbers::Rsa(n, e) => ("rsa", "pgp+rsa-pkcsv1.5", json!({"e": hex(&e), "n": hex(&n)})),
+        KeyNumbers::Ed25519(q) => ("eddsa", "pgp+eddsa-ed25519", json!({"q": hex::encode(q)})),
+        KeyNumbers::Rsa(n, e) => {
+            ("rsa", "pgp+rsa-pkcsv1.5", json!({"e": hex::encode(e), "n": hex::encode(n)}))
+        }
     };
     json!({
         "hashes": ["pgp+SHA2"],
@@ -135,8 +128,7 @@ fn public_key(fingerprint: &str, numbers: KeyNumbers) -> serde_json::Value {
     })
 }
 
-fn layout(keys: Vec<(String, serde_json::Value)>, threshold: u32, expires: i64) -> serde_json::Value {
-    let keys = serde_json::Map::from_iter(keys);
+fn layout(keys: serde_json::Map<String, Value>, threshold: usize, expires: i64) -> Value {
     let step = json!({
         "_type": "step",
         "expected_command": [],
@@ -163,8 +155,4 @@ fn layout(keys: Vec<(String, serde_json::Value)>, threshold: u32, expires: i64) 
         "steps": [step],
     });
     json!({"signatures": [], "signed": signed})
-}
-
-fn hex(bytes: &[u8]) -> String {
-    bytes.iter().map(|byte| format!("{byte:02x}")).collect()
 }

@@ -3,7 +3,6 @@
 //! It checks no signature, so it carries the whole verdict, whatever kinds of keys people have.
 
 use super::{Export, indented};
-use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use serde_json::{Value, json};
@@ -53,7 +52,7 @@ pub fn write(export: &Export<'_>) -> Result<()> {
         ),
     ];
     let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
-    write_whole(&export.dir.join("kubernetes.json"), indented(&list).as_bytes())
+    export.write("kubernetes.json", indented(&list))
 }
 
 fn policy(places: &[&str], admitted: &[String]) -> Value {

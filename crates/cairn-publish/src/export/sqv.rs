@@ -12,12 +12,12 @@
 //! its signatures cannot be counted by a tool that counts signatures over one file.
 
 use super::{Export, set_name, sets, with_openpgp};
-use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Result, doing};
 use cairn_trust::envelope::parts::{Detached, detach};
 use cairn_trust::freshness::{self, Stale};
 use cairn_trust::people::Role;
 use cairn_trust::roots::Unaccepted;
+use itertools::Itertools;
 use std::collections::BTreeMap;
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -34,7 +34,7 @@ done
 
 /// Writes the newest snapshot and its signatures; without a snapshot, the keyrings only.
 pub fn write(export: &Export<'_>) -> Result<()> {
-    let dir = export.dir.join("sqv");
+    let judge = export.gate.judge()?;
     let need = export.trust.policy.snapshot.threshold as usize;
     let sets = match sets(&with_openpgp(export.trust, Role::Maintainer), need, "maintainers") {
         Ok(sets) => sets,
@@ -44,12 +44,12 @@ pub fn write(export: &Export<'_>) -> Result<()> {
         }
     };
     for set in sets {
-        write_whole(&dir.join(format!("{}.pgp", set_name(&set))), &export.keyring(&set)?)?;
+        export.write(&format!("sqv/{}.pgp", set_name(&set)), export.keyring(&set)?)?;
     }
-    let script = dir.join("verify");
-    write_whole(&script, VERIFY.as_bytes())?;
-    fs::set_permissions(&script, fs::Permissions::from_mode(0o755)).map_err(doing("make sqv/verify run"))?;
-    let number = match export.judge.snapshot() {
+    export.write("sqv/verify", VERIFY)?;
+    fs::set_permissions(export.dir.join("sqv/verify"), fs::Permissions::from_mode(0o755))
+        .map_err(doing("make sqv/verify run"))?;
+    let number = match judge.snapshot() {
         Ok(snapshot) => snapshot.number,
         // sqv counts as cairn does, and says who is missing.
         Err(Stale::Unaccepted { number, source: Unaccepted::TooFew { .. } }) => *number,
@@ -58,29 +58,28 @@ pub fn write(export: &Export<'_>) -> Result<()> {
             return Ok(());
         }
     };
-    let signatures = signatures(export, number)?;
+    let signatures = signatures(export, number, judge.now)?;
     // Of several documents under one number the one with the most signatures; the
     // keyrings decide whether that is enough.
     let Some((document, signed)) = signatures.into_iter().max_by_key(|(_, signed)| signed.len()) else {
         return Ok(());
     };
-    write_whole(&dir.join("snapshot.json"), &document)?;
-    write_whole(&dir.join("snapshot.sig"), &signed.values().flatten().copied().collect::<Vec<u8>>())?;
     for (file, packet) in &signed {
-        write_whole(&dir.join(file), packet)?;
+        export.write(&format!("sqv/{file}"), packet)?;
     }
-    Ok(())
+    export.write("sqv/snapshot.json", document)?;
+    export.write("sqv/snapshot.sig", signed.into_values().concat())
 }
 
 /// Detached signatures by file name.
 type Signatures = BTreeMap<String, Vec<u8>>;
 
 /// The good signatures, by the document that they sign.
-fn signatures(export: &Export<'_>, number: i64) -> Result<BTreeMap<Vec<u8>, Signatures>> {
+fn signatures(export: &Export<'_>, number: i64, now: i64) -> Result<BTreeMap<Vec<u8>, Signatures>> {
     let found = export.trust.snapshot(number).map_err(doing("read the newest snapshot"))?;
     let mut all: BTreeMap<Vec<u8>, Signatures> = BTreeMap::new();
     for signed in &found.signed {
-        if freshness::signer(export.trust, signed, number, export.now).is_none() {
+        if freshness::signer(export.trust, signed, number, now).is_none() {
             continue;
         }
         // What was signed with an SSH key is no OpenPGP message.

@@ -8,7 +8,6 @@
 //! reader's time zone.
 
 use super::Export;
-use cairn_core::atomic::write_whole;
 use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_trust::envelope::SSH_NAMESPACE;
@@ -16,10 +15,8 @@ use cairn_trust::people::KeyKind;
 
 /// Namespace and days are honoured by `ssh-keygen -Y verify`.
 pub fn write(export: &Export<'_>) -> Result<()> {
-    for (file, zone) in [("allowed_signers", ""), ("allowed_signers_utc", "Z")] {
-        write_whole(&export.dir.join(file), signers(export, zone).as_bytes())?;
-    }
-    Ok(())
+    export.write("allowed_signers", signers(export, ""))?;
+    export.write("allowed_signers_utc", signers(export, "Z"))
 }
 
 fn signers(export: &Export<'_>, zone: &str) -> String {

@@ -4,6 +4,7 @@
 use cairn_core::failure::{Result, doing};
 use std::fs;
 use std::path::Path;
+use walkdir::WalkDir;
 
 /// Removes the files that an export writes and that clients look for by name. Everything
 /// else in the directory is somebody's own.
@@ -17,23 +18,18 @@ pub fn remove(dir: &Path) -> Result<()> {
             _ => matches!(end, "sig" | "pgp" | "layout"),
         }
     };
-    ["lookaside", "sqv", "in-toto"].iter().try_for_each(|name| sweep(&dir.join(name), &ours))
-}
-
-fn sweep(directory: &Path, ours: &dyn Fn(&str) -> bool) -> Result<()> {
-    let failed = || doing::<std::io::Error>(format!("remove an earlier export from {}", directory.display()));
-    let entries = match fs::read_dir(directory) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(()),
-        entries => entries.map_err(failed())?,
-    };
-    for entry in entries {
-        let entry = entry.map_err(failed())?;
-        if entry.file_type().map_err(failed())?.is_dir() {
-            sweep(&entry.path(), ours)?;
-            // It goes if that was all.
+    let tops = ["lookaside", "sqv", "in-toto"].map(|name| dir.join(name));
+    for entry in tops
+        .iter()
+        .filter(|top| top.exists())
+        .flat_map(|top| WalkDir::new(top).min_depth(1).contents_first(true))
+    {
+        let entry = entry.map_err(doing("remove an earlier export"))?;
+        if entry.file_type().is_dir() {
+            // It goes if nothing is left in it.
             let _ = fs::remove_dir(entry.path());
         } else if entry.file_name().to_str().is_some_and(ours) {
-            fs::remove_file(entry.path()).map_err(failed())?;
+            fs::remove_file(entry.path()).map_err(doing(format!("remove {}", entry.path().display())))?;
         }
     }
     Ok(())

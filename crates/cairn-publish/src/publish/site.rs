@@ -3,14 +3,13 @@
 use super::Publication;
 use crate::advice::CATALOGUE;
 use crate::catalogue::{Site, Team};
-use crate::directory::{Directory, Error};
 use crate::repository::Repository;
 use cairn_core::branches::Branches;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::reference;
-use cairn_core::text::{decode, redact};
-use cairn_core::tree::{Name, PACKAGE_NAMES};
+use cairn_core::text::redact;
+use cairn_core::tree::{Name, PACKAGE_NAMES, read_text};
 use cairn_core::url::is_http;
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
@@ -40,6 +39,11 @@ pub fn describe(request: &Publication<'_>, repository: Option<&Repository>) -> R
         policy: judge.map(|judge| judge.trust.policy.clone()),
         valid_until: judge.and_then(|judge| Some(judge.snapshot().ok()?.expires)),
         witnesses: request.gate.platforms().flat_map(witnesses).collect(),
+        // A link could publish any file of this machine.
+        package_names: match request.root.join(PACKAGE_NAMES).is_symlink() {
+            true => None,
+            false => read_text(request.root, PACKAGE_NAMES).map_err(doing("read the tree"))?,
+        },
         ..Site::default()
     })
 }
@@ -55,16 +59,6 @@ fn fingerprints(trust: &Trust) -> impl Iterator<Item = Digest> {
     earlier.map(|bytes| Digest::of(&bytes)).chain([trust.known.digest])
 }
 
-/// Publishes the table by which `cairn pin` translates other systems' package names, if the tree has one.
-pub fn copy_names(root: &Path, directory: &Directory) -> std::result::Result<(), Error> {
-    let path = root.join(PACKAGE_NAMES);
-    // A link could publish any file of this machine.
-    if path.symlink_metadata().is_ok_and(|meta| meta.is_file()) {
-        directory.put(PACKAGE_NAMES, &std::fs::read(path).map_err(Error::Read)?)?;
-    }
-    Ok(())
-}
-
 /// When the tree's last commit was made, in UTC.
 pub fn commit_time(root: &Path) -> String {
     from_history(root, &["log", "-1", "--date=format-local:%Y-%m-%dT%H:%M:%SZ", "--format=%cd"])
@@ -73,11 +67,7 @@ pub fn commit_time(root: &Path) -> String {
 
 /// Reads and checks `catalogue.toml`.
 pub fn team(root: &Path, gate: &Gate) -> Result<Team> {
-    let bytes = match std::fs::read(root.join(CATALOGUE)) {
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Ok(Team::default()),
-        bytes => bytes.map_err(doing("read catalogue.toml"))?,
-    };
-    let text = decode(&bytes).map_err(doing("read catalogue.toml"))?;
+    let text = read_text(root, CATALOGUE).map_err(doing("read catalogue.toml"))?.unwrap_or_default();
     let mut team: Team = cairn_trust::toml::read(&text).map_err(|why| {
         Failure::failed("cannot read catalogue.toml")
             .cause(why)

@@ -3,9 +3,8 @@
 use crate::directory::{Directory, Error};
 use crate::repository::Repository;
 use cairn_core::failure::{Failure, Kind, doing};
-use cairn_core::json::Value;
 use cairn_trust::gate::Gate;
-use serde_json::json;
+use serde_json::{Value, json};
 
 pub const FILE: &str = "published.json";
 
@@ -21,14 +20,9 @@ impl State {
     }
 
     pub fn parse(bytes: &[u8]) -> State {
-        let kept = Value::parse(bytes).unwrap_or(Value::Null);
-        State {
-            repository: kept
-                .get("repository")
-                .and_then(Value::as_str)
-                .and_then(|text| Repository::parse(text).ok()),
-            snapshot: kept.get("snapshot").and_then(Value::as_number).unwrap_or(0),
-        }
+        let kept: Value = serde_json::from_slice(bytes).unwrap_or_default();
+        let repository = kept["repository"].as_str().and_then(|text| Repository::parse(text).ok());
+        State { repository, snapshot: kept["snapshot"].as_i64().unwrap_or(0) }
     }
 
     /// Moves on to the tree's snapshot. An older clone is refused: it would move tags back.
@@ -60,6 +54,6 @@ impl State {
 
     pub fn write(&self, directory: &Directory) -> Result<(), Error> {
         let repository = self.repository.as_ref().map(Repository::text).unwrap_or_default();
-        directory.put_json(FILE, &json!({"repository": repository, "snapshot": self.snapshot})).map(drop)
+        directory.put(FILE, json!({"repository": repository, "snapshot": self.snapshot}).to_string())
     }
 }
