@@ -10,7 +10,7 @@
 #   make lint test-slow test-images   the linters, and the tests with other programs and real images (tests/README.md)
 #   make test-deps            install what the tests and linters use
 #   make boot                 build stage 0 in qemu, from a boot sector and without Linux (boot/README.md)
-#   make dist                 a package to install: out/cairn-VERSION.tar.gz
+#   make dist                 static programs to install: out/cairn-VERSION.tar.gz
 #   make release VERSION=1.2.3   all of a release, in out/release (docs/guides/releasing.md)
 #   make manual               the manual as pages with a search, in out/manual; needs mdbook
 #   make bench                time cairn beside Docker and Buildah, and write docs/reference/performance.md
@@ -27,7 +27,7 @@ override CAIRN_FLAGS += $(if $(PLATFORM),--platform $(PLATFORM))
 export PLATFORM
 HOST = $(shell uname -m)-unknown-linux-gnu
 
-.PHONY: all build reproduce sign verify dist release manual bench boot clean tool signing-tool verifier builder remote
+.PHONY: all build reproduce sign verify dist release manual bench boot clean tool signing-tool static-tool verifier builder remote
 .PHONY: test check test-slow test-images test-deps lint quick
 .DEFAULT_GOAL := all
 
@@ -49,6 +49,10 @@ ifeq ($(wildcard target/release/deps/libcairn_trust-*.rlib),)
 else
 	@cargo build --release --locked --quiet -p cairn
 endif
+
+# The same program as `tool`, linked so that it needs no library of the machine that it runs on.
+static-tool:
+	@cargo rustc --release --locked -p cairn --bin cairn -- -C target-feature=+crt-static
 
 # cairn-verify, as one static file that can be copied to any Linux machine.
 verifier:
@@ -116,7 +120,7 @@ quick:
 # program works outside a clone.
 VERSION = $(shell sed -n 's/^version = "\(.*\)"/\1/p' Cargo.toml)
 DIST = out/cairn-$(VERSION)
-dist: $(if $(filter target/release/cairn,$(CAIRN)),tool verifier)
+dist: $(if $(filter target/release/cairn,$(CAIRN)),static-tool verifier)
 	rm -rf $(DIST) && mkdir -p $(DIST)/share/cairn $(DIST)/share/man/man1 $(DIST)/share/doc/cairn
 	install -D $(CAIRN) $(DIST)/bin/cairn
 	[ ! -e $(CAIRN)-verify ] || install $(CAIRN)-verify $(DIST)/bin/cairn-verify
