@@ -13,12 +13,12 @@ pub use tree::*;
 
 use cairn_core::platform::Platform;
 use clap::error::{ContextKind, ContextValue};
-use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
+use clap::{Args, ColorChoice, CommandFactory, FromArgMatches, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
 /// Build reproducible container images from a 167-byte seed, and check who has signed them
-#[derive(Debug, Parser)]
-#[command(name = "cairn", version, max_term_width = 100)]
+#[derive(Parser)]
+#[command(name = "cairn", version = env!("CAIRN_VERSION"), max_term_width = 100)]
 #[command(after_help = "`cairn help COMMAND` explains a command; `cairn help` has examples.")]
 #[command(after_long_help = "\
 Exit status: 0 success, 1 failure, 2 wrong usage, 3 a digest differs, 4 not trusted.
@@ -26,7 +26,7 @@ Exit status: 0 success, 1 failure, 2 wrong usage, 3 a digest differs, 4 not trus
 Examples:
   cairn build bootstrap/stage0          build one package and check its digest
   cairn build bootstrap/stage1:musl     only as far as one of its stages
-  cairn export python python.tgz        a file for docker load, podman load, skopeo
+  cairn export python -o python.tar     a file for docker load, podman load, skopeo
   cairn log core/gcc                    what its last build printed")]
 pub struct Cli {
     #[command(flatten)]
@@ -71,10 +71,17 @@ impl Cli {
 }
 
 /// Commands that people know from other tools, and what to type instead.
-const FOREIGN: [(&str, &str); 3] = [
-    ("ls search images", "to list or search the packages: cairn list [WORD]"),
-    ("info inspect", "to describe a package: cairn show NAME"),
-    ("run exec", "cairn runs no containers; cairn show NAME says how to run an image"),
+const FOREIGN: [(&str, &str); 10] = [
+    ("ls search find images packages", "to list or search the packages: cairn list [WORD]"),
+    ("info inspect describe", "to describe a package: cairn show NAME"),
+    ("run exec start", "cairn runs no containers; cairn show NAME says how to run an image"),
+    ("sbom scan", "to print an image's SBOM, which scanners read: cairn show --sbom NAME"),
+    ("save load", "to get an image into Docker: cairn export NAME -o - | docker load"),
+    ("install add download", "to get an image: cairn build NAME, or cairn pull NAME --from ADDRESS"),
+    ("rm rmi prune clean", "to free space in the store: cairn gc"),
+    ("vote propose snapshot", "cairn sign --vote, --propose or --snapshot signs that"),
+    ("login", "cairn push uses skopeo's login: skopeo login HOST"),
+    ("version", "to print the version: cairn --version"),
 ];
 
 fn explain_unknown_command(mut error: clap::Error) -> clap::Error {
@@ -87,7 +94,8 @@ fn explain_unknown_command(mut error: clap::Error) -> clap::Error {
 }
 
 /// Options that every command takes.
-#[derive(Debug, Args, Clone)]
+// A comment on one value of any option, or one of two paragraphs, makes clap give each option three lines of help.
+#[derive(Args)]
 #[command(next_help_heading = "General options")]
 pub struct Global {
     /// The package tree [default: $CAIRN_TREE, or the one you are in]
@@ -97,7 +105,7 @@ pub struct Global {
     #[arg(long, global = true, value_name = "DIR")]
     pub home: Option<PathBuf>,
     /// Use images for linux/amd64 or linux/arm64
-    #[arg(long, global = true, value_name = "PLATFORM", default_value_t = Platform::NATIVE)]
+    #[arg(long, global = true, default_value_t = Platform::NATIVE)]
     pub platform: Platform,
     /// Print JSON, one value per line (docs/reference/json.md)
     #[arg(long, global = true)]
@@ -105,20 +113,12 @@ pub struct Global {
     /// Print no progress or notes, only results, warnings and errors
     #[arg(short, long, global = true)]
     pub quiet: bool,
-    /// When to use colours
-    #[arg(long, global = true, value_enum, default_value_t = Colour::Auto, value_name = "WHEN")]
-    pub color: Colour,
+    /// Use colours
+    #[arg(long, global = true, default_value = "auto", value_name = "WHEN")]
+    pub color: ColorChoice,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Colour {
-    /// On a terminal, unless NO_COLOR is set
-    Auto,
-    Always,
-    Never,
-}
-
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 pub enum Command {
     /// Build packages (default: all) or an application, and check their digests
     Build(Build),
@@ -128,16 +128,14 @@ pub enum Command {
     Diff(Diff),
     /// Run package tests (builds what is missing)
     Test(Test),
-    /// Download package sources (default: all)
+    /// Download the sources of packages (default: all), or choose a mirror for them
     Fetch(Fetch),
     /// Write an image to a file for docker, podman and skopeo
     Export(Export),
     /// List packages, or search them
     List(List),
-    /// Describe a package: version, size, build time, how to run it
-    #[command(after_help = "Example:
-  cairn show python")]
-    Show(Name),
+    /// Describe a package and how to run it, or print its image's SBOM
+    Show(Show),
     /// Print packages in build order with what they need
     Graph(Graph),
     /// Show the shortest chain of dependencies between two packages
@@ -165,7 +163,7 @@ pub enum Command {
 }
 
 /// What a build does without. The program may have to compile it first: src/lazy_compile.rs.
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 pub enum ExtendedCommand {
     /// Show what is due, from whom, and what expires when
     #[command(after_help = "Examples:
@@ -182,7 +180,7 @@ pub enum ExtendedCommand {
   cairn review --as bob     # everything since your last review
   cairn review zlib")]
     Review(Review),
-    /// Vote for images that this machine built
+    /// Sign votes for what this machine built, or proposals, reviews and snapshots
     #[command(after_help = "Examples:
   cairn sign --as ada       # one set of all new votes
   cairn sign --as bob --review --vote --snapshot")]
@@ -196,17 +194,17 @@ pub enum ExtendedCommand {
     #[command(after_help = "Example:
   cairn key list")]
     Key(KeyCommand),
-    /// Show, propose, sign or export the policy
+    /// Set up a team; show, change or export its policy
     #[command(subcommand)]
     #[command(after_help = "Example:
   cairn policy show")]
     Policy(PolicyCommand),
-    /// Fetch finished images that others built, if enough people have signed them
+    /// Download images that others built, if enough people have signed them
     #[command(after_help = "Examples:
   cairn pull python --from https://images.example.org
   cairn pull images.example.org/pallet/python --root sha256:FINGERPRINT -o - | docker load")]
     Pull(Pull),
-    /// Write finished images to a directory for any web server, with a catalogue
+    /// Write images to a directory for a web server: a site with a catalogue
     #[command(after_help = "Example:
   cairn publish /srv/cairn --repository images.example.org")]
     Publish(Publish),
@@ -222,7 +220,7 @@ pub enum ExtendedCommand {
     Lint(Lint),
     /// Create a package from a source archive
     New(New),
-    /// Find fixes and new versions; edit, test and commit them
+    /// Move packages to upstream's fixes and new versions
     Update(Update),
     /// Print shell completions
     #[command(after_help = "Example:
@@ -241,7 +239,7 @@ pub enum ExtendedCommand {
 }
 
 /// The shells that completions are written for.
-#[derive(Debug, Clone, Copy, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 pub enum ShellName {
     Bash,
     Elvish,
@@ -253,6 +251,32 @@ pub enum ShellName {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_general_options_take_a_line_each() {
+        let mut command = Cli::command();
+        command.build();
+        for command in
+            command.get_subcommands().filter(|command| !command.is_hide_set() && command.get_name() != "help")
+        {
+            let help = Cli::grouped()
+                .try_get_matches_from(["cairn", command.get_name(), "--help"])
+                .expect_err("help")
+                .to_string();
+            let (_, general) = help.split_once("General options:\n").expect("a heading");
+            assert_eq!(general.lines().take_while(|line| !line.is_empty()).count(), 6, "{help}");
+        }
+    }
+
+    #[test]
+    fn a_command_of_another_tool_gets_ours() {
+        for (word, ours) in
+            [("sbom", "cairn show --sbom NAME"), ("run", "cairn show NAME"), ("save", "cairn export")]
+        {
+            let error = Cli::grouped().try_get_matches_from(["cairn", word, "python"]).expect_err("unknown");
+            assert!(explain_unknown_command(error).to_string().contains(ours), "{word}");
+        }
+    }
 
     #[test]
     fn every_command_is_in_the_help_once() {

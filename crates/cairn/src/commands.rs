@@ -31,6 +31,7 @@ mod reproduce;
 mod review;
 mod seeds;
 mod shell;
+mod show;
 #[cfg(feature = "whole")]
 mod sign;
 #[cfg(feature = "whole")]
@@ -41,12 +42,14 @@ mod test;
 mod update;
 #[cfg(feature = "whole")]
 mod verify;
-mod worker;
 
 use crate::args::{Command, ExtendedCommand};
 use crate::output::Output;
-use cairn_core::failure::Result;
-use cairn_workspace::Workspace;
+use cairn_build::remote::worker::{self, Job};
+use cairn_core::digest::Digest;
+use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::Name;
+use cairn_workspace::{BuildOptions, Workspace};
 use std::process::ExitCode;
 
 /// Runs a command, and closes the workspace.
@@ -58,8 +61,8 @@ pub fn run(opened: Workspace, command: &Command, output: Output) -> Result<ExitC
         Command::Test(args) => test::run(workspace, args, output)?,
         Command::Fetch(args) => fetch::run(workspace, args, output)?,
         Command::Export(args) => export::run(workspace, args, output)?,
-        Command::List(args) => list::list(workspace, args, output)?,
-        Command::Show(args) => list::show(workspace, args, output)?,
+        Command::List(args) => list::run(workspace, args, output)?,
+        Command::Show(args) => show::run(workspace, args, output)?,
         Command::Graph(args) => graph::graph(workspace, args, output)?,
         Command::Why(args) => graph::why(workspace, args, output)?,
         Command::Log(args) => log::run(workspace, args, output)?,
@@ -69,10 +72,26 @@ pub fn run(opened: Workspace, command: &Command, output: Output) -> Result<ExitC
         Command::Gc(args) => store::gc(opened, args, output)?,
         Command::Fsck(args) => store::fsck(workspace, args, output)?,
         Command::Doctor => doctor::run(workspace, output)?,
-        Command::Worker(args) => worker::run(args)?,
+        Command::Worker(args) => {
+            worker::run(&Job { name: &args.name, cpus: args.cpus, definition: &args.definition })?
+        }
         Command::Extended(command) => run_extended(workspace, command, output)?,
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// The image of a package's or an application's last build here.
+fn last_build(workspace: &Workspace, name: &Name) -> Result<Digest> {
+    let mut engine = workspace.engine(&BuildOptions::OFFLINE)?;
+    engine.targets.insert(name.clone());
+    if workspace.application().is_some() && engine.finished(name).is_ok_and(|built| built.is_none()) {
+        // Builds with and without --allow-network are kept apart, and either will do here.
+        engine.options.network ^= true;
+    }
+    engine.finished(name)?.map(|built| built.record.image).ok_or_else(|| {
+        Failure::failed(format!("{name} has not been built on this machine from its current definition"))
+            .suggest(format!("build {name}"))
+    })
 }
 
 #[cfg(feature = "whole")]

@@ -6,7 +6,8 @@
 
 use crate::output::Output;
 use cairn_core::failure::{Failure, doing};
-use cairn_core::json::Value;
+
+use serde_json::Value;
 use std::io::IsTerminal;
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
@@ -57,7 +58,7 @@ fn compile(checkout: &Path, output: Output) -> Result<PathBuf, Failure> {
     if !cfg!(debug_assertions) {
         cargo.arg("--release");
     }
-    if output.quiet || output.json || !std::io::stderr().is_terminal() {
+    if output.quiet || !std::io::stderr().is_terminal() {
         cargo.arg("--quiet");
     }
     for (name, value) in ENVIRONMENT {
@@ -81,12 +82,7 @@ fn compile(checkout: &Path, output: Output) -> Result<PathBuf, Failure> {
     if !made.status.success() {
         return Err(failed().cause(format!("cargo ended with {}", made.status)));
     }
-    let program =
-        |line: &str| Some(PathBuf::from(Value::parse(line.as_bytes()).ok()?.get("executable")?.as_str()?));
-    let lines = String::from_utf8_lossy(&made.stdout);
-    lines
-        .lines()
-        .filter_map(program)
-        .next_back()
-        .ok_or_else(|| failed().cause("cargo reported no executable"))
+    let messages = serde_json::Deserializer::from_slice(&made.stdout).into_iter().map_while(Result::ok);
+    let programs = messages.filter_map(|message: Value| Some(message["executable"].as_str()?.into()));
+    programs.last().ok_or_else(|| failed().cause("cargo reported no executable"))
 }

@@ -13,8 +13,7 @@ use args::Cli;
 use cairn_core::failure::Failure;
 use cairn_core::hint::Scope;
 use cairn_workspace::Workspace;
-use output::Output;
-use output::failure::{CLOSED_PIPE, report};
+use output::{CLOSED_PIPE, Output};
 use std::io::Write;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -47,7 +46,7 @@ fn refuse(error: &clap::Error) -> ExitCode {
     let line = |line: &str| Some(line.trim().strip_prefix("tip: ")?.into());
     let mut failure = Failure::usage(text.lines().next().unwrap_or_default().trim_start_matches("error: "));
     failure.hints = text.lines().filter_map(line).collect();
-    report(&failure, &Scope::NATIVE, true, false)
+    Output::new(true, true, clap::ColorChoice::Never).fail(&failure, &Scope::NATIVE)
 }
 
 fn main() -> ExitCode {
@@ -67,7 +66,7 @@ fn main() -> ExitCode {
         });
     #[cfg(not(feature = "whole"))]
     if ended.is_err() && cairn_workspace::small::needs_whole() {
-        return report(&lazy_compile::exec_whole(output), &scope, output.json, output.colours);
+        return output.fail(&lazy_compile::exec_whole(output), &scope);
     }
     match ended {
         Ok(code) => {
@@ -77,6 +76,6 @@ fn main() -> ExitCode {
             }
             code
         }
-        Err(failure) => report(&failure, &scope, output.json, output.colours),
+        Err(failure) => output.fail(&failure, &scope),
     }
 }

@@ -4,8 +4,7 @@
 //! `cairn build core/zlib | cut -d' ' -f1` gives the digest and nothing else. With
 //! `--json` every event is one object a line on standard output.
 
-mod events;
-pub mod failure;
+pub mod events;
 pub mod image_file;
 mod live;
 mod meter;
@@ -16,54 +15,61 @@ pub mod stage;
 #[cfg(feature = "whole")]
 pub mod summary;
 
-pub use cairn_core::text::{count, redact, size, visible};
-pub use events::{difference_json, members, milliseconds};
+pub use cairn_core::text::{count, redact, size, visible, visible_line};
 pub use meter::Meter;
 
-use crate::args::Colour;
-use cairn_build::Progress;
-use cairn_build::progress::Event;
-use cairn_core::failure::{Failure, Result};
+use cairn_build::progress::{Progress, Silent};
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::hint::Scope;
 use cairn_core::json::Value;
 use cairn_core::tree::Tree;
 use cairn_workspace::estimate::Estimator;
-use std::io::IsTerminal;
-use std::sync::Arc;
+use clap::ColorChoice;
+use indicatif::{MultiProgress, ProgressDrawTarget};
+use std::error::Error;
+use std::io::{self, IsTerminal};
+use std::process::ExitCode;
+use std::sync::{Arc, LazyLock};
+
+/// What a shell reports of a program that SIGPIPE ended.
+pub const CLOSED_PIPE: i32 = 128 + 13;
+
+/// The lines that move at the bottom of a terminal. They are cleared while anything else is printed.
+static MOVING: LazyLock<MultiProgress> = LazyLock::new(MultiProgress::new);
 
 /// The ways to show things, decided once from the options and the terminal.
-#[derive(Debug, Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub struct Output {
     pub json: bool,
+    /// No progress and no notes, which is also so with `--json`.
     pub quiet: bool,
     /// For standard error.
-    pub colours: bool,
-    live: bool,
-}
-
-/// Shows a build's events.
-pub enum View {
-    Json,
-    Nothing,
-    Moving(live::Live),
-    Lines(Box<plain::Plain>),
+    colours: bool,
 }
 
 impl Output {
-    pub fn new(json: bool, quiet: bool, color: Colour) -> Output {
-        let terminal = std::io::stderr().is_terminal();
-        let dumb = std::env::var_os("TERM").is_none_or(|t| t == "dumb");
+    pub fn new(json: bool, quiet: bool, color: ColorChoice) -> Output {
         let colours = match color {
-            Colour::Always => true,
-            Colour::Never => false,
-            Colour::Auto => terminal && !dumb && std::env::var_os("NO_COLOR").is_none(),
+            ColorChoice::Auto => !MOVING.is_hidden() && std::env::var_os("NO_COLOR").is_none(),
+            chosen => chosen == ColorChoice::Always,
         };
-        Output { json, quiet, colours, live: terminal && !dumb }
+        console::set_colors_enabled(colours);
+        Output { json, quiet: quiet || json, colours }
     }
 
     /// Prints one result: as `text`, or as `json` with `--json`.
-    #[cfg(feature = "whole")]
     pub fn result(&self, text: &str, json: serde_json::Value) {
-        if self.json { print_json(&Value::of(&json)) } else { println!("{text}") }
+        if self.json { print_json(json) } else { MOVING.suspend(|| println!("{text}")) }
+    }
+
+    /// Prints why a command failed, and gives its exit status.
+    pub fn fail(&self, failure: &Failure, scope: &Scope) -> ExitCode {
+        if self.json {
+            print_value(&failure.json(scope));
+        } else {
+            eprint!("{}", failure.text(scope, self.colours));
+        }
+        ExitCode::from(failure.kind.status())
     }
 
     /// Names what is wrong in the tree, for whoever asked about all of it.
@@ -73,24 +79,11 @@ impl Output {
         }
     }
 
-    /// The receiver of a build's events.
-    pub fn view(&self, estimator: Estimator) -> View {
-        if self.json {
-            View::Json
-        } else if self.quiet {
-            View::Nothing
-        } else if self.live {
-            View::Moving(live::Live::new(self.colours, estimator))
-        } else {
-            View::Lines(Box::new(plain::Plain::new(estimator)))
-        }
-    }
-
     /// Fails unless an image can be written to standard output. `example` is a command that pipes one.
     pub fn require_pipe(&self, example: &str) -> Result<()> {
         let problem = if self.json {
             "standard output is already used for the image"
-        } else if std::io::stdout().is_terminal() {
+        } else if io::stdout().is_terminal() {
             "an image cannot be written to a terminal"
         } else {
             return Ok(());
@@ -100,45 +93,58 @@ impl Output {
 
     /// A remark that is no result: standard error, unless quiet or JSON.
     pub fn note(&self, text: &str) {
-        if !self.quiet && !self.json && !text.is_empty() {
-            eprintln!("{}", visible(redact(text)));
+        if !self.quiet && !text.is_empty() {
+            print_error(text);
         }
     }
 
     /// What the user must not miss: standard error, even if quiet or JSON.
     pub fn warn(&self, text: &str) {
-        eprintln!("Warning: {}", visible(redact(text)));
+        print_error(&format!("Warning: {text}"));
     }
 }
 
-impl View {
-    /// Shows nothing from now on: somebody else writes to the terminal.
-    pub fn end(&self) {
-        if let View::Moving(live) = self {
-            live.end();
-        }
-    }
+fn print_error(text: &str) {
+    MOVING.suspend(|| eprintln!("{}", visible(redact(text))));
 }
 
-impl Progress for View {
-    fn event(&self, event: &Event) {
-        let mut event = event.clone();
-        if let Event::Fetch { location, .. } = &mut event {
-            *location = redact(location);
-        }
-        let event = &event;
-        match self {
-            View::Json => events::print(event),
-            View::Nothing => {}
-            View::Moving(live) => live.event(event),
-            View::Lines(lines) => lines.event(event),
-        }
-    }
+/// Draws no progress from now on: somebody else writes to the terminal.
+pub fn give_up_terminal() {
+    // A terminal that has gone away needs no cleaning.
+    let _ = MOVING.clear();
+    MOVING.set_draw_target(ProgressDrawTarget::hidden());
 }
 
-/// Prints one result as JSON.
-pub fn print_json(value: &Value) {
+pub fn print_json(json: serde_json::Value) {
+    print_value(&Value::of(&json));
+}
+
+/// The same for a document that a library has made.
+pub fn print_value(value: &Value) {
     println!("{}", redact(&value.visible()));
+}
+
+/// [`doing`] for what goes to standard output: where nobody reads any more, all is well.
+pub fn printing<E: Error + 'static>(error: E) -> Failure {
+    let causes = std::iter::successors(Some(&error as &dyn Error), |&error| error.source());
+    if causes
+        .filter_map(|cause| cause.downcast_ref())
+        .map(io::Error::kind)
+        .any(|kind| kind == io::ErrorKind::BrokenPipe)
+    {
+        std::process::exit(CLOSED_PIPE);
+    }
+    doing("write to standard output")(error)
+}
+
+/// Names, with `between` between them.
+pub fn join(names: impl IntoIterator<Item: ToString>, between: &str) -> String {
+    Vec::from_iter(names.into_iter().map(|name| name.to_string())).join(between)
+}
+
+/// Milliseconds, because cairn's JSON has no fractions.
+pub fn milliseconds(seconds: f64) -> i64 {
+    (seconds * 1000.0).round() as i64
 }
 
 /// `75.2` as `1 m 15 s`, `3.14` as `3.1 s`.
@@ -164,7 +170,15 @@ impl cairn_core::report::Report for Output {
 
 impl cairn_workspace::Ui for Output {
     fn progress(&self, estimator: Estimator) -> Arc<dyn Progress> {
-        Arc::new(self.view(estimator))
+        if self.json {
+            Arc::new(events::Events)
+        } else if self.quiet {
+            Arc::new(Silent)
+        } else if MOVING.is_hidden() {
+            Arc::new(plain::Plain::new(estimator))
+        } else {
+            Arc::new(live::Live::new(estimator))
+        }
     }
 }
 

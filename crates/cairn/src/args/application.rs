@@ -5,7 +5,7 @@ use clap::Args;
 use std::path::PathBuf;
 
 /// How an application is built. cairn.toml can hold the first three.
-#[derive(Debug, Args, Clone, Default, PartialEq, Eq)]
+#[derive(Args, Clone)]
 pub struct Dockerfile {
     /// The Dockerfile [default: Dockerfile or Containerfile in the directory]
     #[arg(short = 'f', long = "file", id = "dockerfile", value_name = "FILE", help_heading = HEADING)]
@@ -26,7 +26,7 @@ pub struct Dockerfile {
 
 const HEADING: &str = "Applications";
 
-#[derive(Debug, Args, Default, PartialEq, Eq)]
+#[derive(Args, Default, PartialEq)]
 pub struct Outputs {
     /// The image's name in an image file. Can be repeated
     #[arg(short, long, value_name = "NAME[:TAG]", help_heading = HEADING)]
@@ -36,7 +36,7 @@ pub struct Outputs {
     pub output: Vec<String>,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Seeds {
     /// Packages, or the directory of an application
     #[arg(required = true, value_name = "NAME")]
@@ -48,7 +48,7 @@ pub struct Seeds {
     pub dockerfile: Dockerfile,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn pin --from images.example.org --root sha256:FINGERPRINT   move to a publisher's images
@@ -73,7 +73,7 @@ pub struct Pin {
     pub consent: Consent,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn compose curl ca-certificates")]
 pub struct Compose {
     /// The packages. The first one that has a command gives it to the image

@@ -4,23 +4,16 @@ use super::{Dockerfile, Outputs};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 
-/// One package.
-#[derive(Debug, Args)]
-pub struct Name {
-    /// The package: zlib, core/zlib or packages/core/zlib
-    pub name: String,
-}
-
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Names {
     /// Packages: zlib, core/zlib or packages/core/zlib
     #[arg(value_name = "NAME")]
     pub names: Vec<String>,
 }
 
-#[derive(Debug, Args, Clone)]
+#[derive(Args, Clone)]
 pub struct EngineArgs {
-    /// The engine that runs the build
+    /// The engine that runs the build; embedded is cairn's own
     #[arg(long, value_enum, default_value_t = EngineName::Embedded)]
     pub engine: EngineName,
     /// Most packages to build at the same time [default: half the CPUs, plus one]
@@ -43,16 +36,15 @@ pub struct EngineArgs {
     pub twins: bool,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
 pub enum EngineName {
-    /// cairn's own, without a daemon
     Embedded,
     Docker,
     Podman,
     Buildah,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn build zlib               build it and check its digest
@@ -111,7 +103,7 @@ pub struct Build {
     pub finished: LayoutArgs,
 }
 
-#[derive(Debug, Args, Clone, Default)]
+#[derive(Args)]
 pub struct LayoutArgs {
     /// Take finished images from this OCI layout, an unpacked directory, if `cairn verify`
     /// trusts them; build the others. Can be given several times
@@ -119,13 +111,17 @@ pub struct LayoutArgs {
     pub from_layout: Vec<PathBuf>,
 }
 
-#[derive(Debug, Args)]
-#[command(after_help = "Example:\n  cairn export python - | docker load")]
+#[derive(Args)]
+#[command(after_help = "Example:\n  cairn export python -o - | docker load")]
 pub struct Export {
     /// The package: python, core/python or packages/core/python
     pub name: String,
-    /// The file to write, or - for standard output. NAME.tar is a plain tar, anything else is gzipped
-    pub file: PathBuf,
+    /// The same as -o FILE
+    #[arg(conflicts_with = "output")]
+    pub file: Option<PathBuf>,
+    /// The file to write, or - for standard output. NAME.tar is a plain tar; any other is in gzip's format, but not compressed
+    #[arg(short, long, value_name = "FILE", required_unless_present = "file")]
+    pub output: Option<PathBuf>,
     /// Has no effect: every image is called localhost/GROUP/NAME, a name that Docker looks up in no registry
     #[arg(long, hide = true)]
     pub local: bool,
@@ -137,7 +133,7 @@ pub struct Export {
     pub finished: LayoutArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn test zlib              its own test
@@ -155,7 +151,7 @@ pub struct Test {
     pub upstream: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn reproduce --with podman zlib")]
 pub struct Reproduce {
     #[command(flatten)]
@@ -188,11 +184,10 @@ pub struct Reproduce {
 }
 
 /// Who else builds.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
 pub enum WitnessName {
-    /// The first of docker, podman and buildah that answers
     Auto,
-    /// No other engine
+
     None,
     Docker,
     Podman,
@@ -200,25 +195,18 @@ pub enum WitnessName {
 }
 
 /// What need not differ.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, ValueEnum)]
 pub enum ConditionName {
-    /// The user who builds
     User,
-    /// The time of day
     Clock,
-    /// The order in which directories are listed
     Directories,
-    /// The number of CPUs
     Cpus,
-    /// The machine's name
     Hostname,
-    /// Memory addresses
     Addresses,
-    /// The kernel's version
     Kernel,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn diff zlib theirs.tgz")]
 pub struct Diff {
     /// A package (its last build), a digest in the store, or a file from `cairn export`
@@ -229,7 +217,7 @@ pub struct Diff {
     pub dockerfile: Dockerfile,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn log --follow core/gcc")]
 pub struct Log {
     /// The package; with --times also NAME:STAGE
@@ -246,7 +234,7 @@ pub struct Log {
     pub times: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn fetch python                                   all that a build of it needs
@@ -269,7 +257,7 @@ pub struct Fetch {
     pub locks: Option<PathBuf>,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn gc --keep-days 7")]
 pub struct Gc {
     /// Show what would be removed, and remove nothing
@@ -283,7 +271,7 @@ pub struct Gc {
     pub forget_missing: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn fsck --delete")]
 pub struct Fsck {
     /// Delete damaged files; they are fetched or built again when needed
@@ -291,7 +279,7 @@ pub struct Fsck {
     pub delete: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn shell zlib:build -- ls -l")]
 pub struct Shell {
     /// The package, or NAME:STAGE [default stage: the last]
@@ -305,7 +293,7 @@ pub struct Shell {
 }
 
 /// Called by a server that `cairn build --remote` uses.
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Worker {
     pub name: String,
     pub cpus: u32,

@@ -4,7 +4,7 @@ use super::Names;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Status {
     /// Show what a change to these packages would rebuild [default: those that have changed]
     #[arg(value_name = "NAME")]
@@ -22,7 +22,7 @@ pub struct Status {
     pub clone: CloneArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct CloneArgs {
     /// Refuse this clone unless its root follows from the one with this fingerprint
     #[arg(long, value_name = "FINGERPRINT")]
@@ -30,7 +30,7 @@ pub struct CloneArgs {
 }
 
 /// For every command that asks a question.
-#[derive(Debug, Args, Clone, Copy)]
+#[derive(Args, Clone, Copy)]
 pub struct Consent {
     /// Answer yes to every question. Without a terminal, CAIRN_YES=1 does the same
     #[arg(long)]
@@ -38,7 +38,7 @@ pub struct Consent {
 }
 
 /// A publisher to judge by, instead of a clone.
-#[derive(Debug, Args, Default)]
+#[derive(Args)]
 pub struct SiteArgs {
     /// A directory or URL from `cairn publish`, or a registry. Can be repeated [default: $CAIRN_IMAGES]
     #[arg(long, value_name = "PLACE")]
@@ -48,14 +48,14 @@ pub struct SiteArgs {
     pub root: Option<String>,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Require {
     /// Accept only what this person has reproduced, with all below it: a member's name, or a public key file
     #[arg(long = "require", value_name = "PERSON")]
     pub people: Vec<String>,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Verify {
     /// Images: NAME, NAME@sha256:…, or either with HOST/PATH/ in front
     #[arg(value_name = "NAME[@DIGEST]")]
@@ -72,7 +72,7 @@ pub struct Verify {
     pub offline: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Withdraw {
     /// Every version of a package so far, or one image
     #[arg(value_name = "NAME[@DIGEST]", required = true)]
@@ -87,7 +87,7 @@ pub struct Withdraw {
     pub signer: Signer,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Signer {
     /// Who signs: a name in trust/keys
     #[arg(long = "as", value_name = "PERSON", env = "CAIRN_PERSON")]
@@ -101,7 +101,7 @@ pub struct Signer {
     pub clone: CloneArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Review {
     /// The package [default: all that you have not signed]
     pub name: Option<String>,
@@ -121,7 +121,7 @@ pub struct Review {
     pub clone: CloneArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Sign {
     #[command(flatten)]
     pub packages: Names,
@@ -143,7 +143,7 @@ pub struct Sign {
     pub what: StatementKinds,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct StatementKinds {
     /// Vote for what this machine built (the default)
     #[arg(long)]
@@ -162,7 +162,7 @@ pub struct StatementKinds {
     pub snapshot: bool,
 }
 
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 pub enum KeyCommand {
     /// List every key, its owner and its last day
     #[command(after_help = "Example:
@@ -192,7 +192,7 @@ pub enum KeyCommand {
     Revoke(KeySelection),
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct KeySelection {
     /// A name in trust/keys
     pub person: String,
@@ -201,7 +201,7 @@ pub struct KeySelection {
     pub key: Option<String>,
 }
 
-#[derive(Debug, Clone, Args)]
+#[derive(Clone, Args)]
 pub struct KeyAdd {
     /// The name in trust/keys: lower-case letters, digits, `-`
     pub person: String,
@@ -225,7 +225,7 @@ pub struct KeyAdd {
     pub not_after: Option<String>,
 }
 
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 pub enum PolicyCommand {
     /// Show the policy in force, and its root's fingerprint
     #[command(after_help = "Example:
@@ -261,7 +261,7 @@ pub enum PolicyCommand {
     },
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Setup {
     /// What you are called in trust/keys: lower-case letters, digits, `-`
     pub person: String,
@@ -284,7 +284,7 @@ pub struct Setup {
     pub consent: Consent,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct PolicyPropose {
     /// How many people with the role root must sign [default: as before, or a majority]
     #[arg(long, value_name = "K")]
@@ -294,7 +294,7 @@ pub struct PolicyPropose {
     pub days: u32,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct PolicySign {
     #[command(flatten)]
     pub consent: Consent,
@@ -306,7 +306,7 @@ pub struct PolicySign {
     pub ssh_key: Option<PathBuf>,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Publish {
     /// The directory; what has not changed in it stays as it is
     pub dir: PathBuf,
@@ -324,7 +324,7 @@ pub struct Publish {
     pub clone: CloneArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Push {
     /// HOST or HOST/PATH, as in docker pull HOST/PATH/core/gcc. Begin with http:// if it has no HTTPS
     pub registry: String,
@@ -345,7 +345,7 @@ pub struct Push {
     pub clone: CloneArgs,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 pub struct Pull {
     /// Packages: gcc, core/gcc or HOST/PATH/core/gcc, each with @sha256:… if you like
     #[arg(value_name = "NAME", required = true)]

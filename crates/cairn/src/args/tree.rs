@@ -4,7 +4,7 @@ use super::Names;
 use clap::Args;
 use std::path::PathBuf;
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn list editor")]
 pub struct List {
     /// List only packages with all of these words in their name or description
@@ -15,7 +15,17 @@ pub struct List {
     pub names: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
+#[command(after_help = "Examples:\n  cairn show python\n  cairn show --sbom python >python.spdx.json")]
+pub struct Show {
+    /// The package: zlib, core/zlib or packages/core/zlib
+    pub name: String,
+    /// Print one SPDX document with all that is in the image. NAME may also be an application's directory
+    #[arg(long)]
+    pub sbom: bool,
+}
+
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn graph --users openssl")]
 pub struct Graph {
     #[command(flatten)]
@@ -25,7 +35,7 @@ pub struct Graph {
     pub users: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn why zlib python")]
 pub struct Why {
     /// The package that is needed
@@ -34,7 +44,7 @@ pub struct Why {
     pub by: String,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "Example:\n  cairn lint core/zlib")]
 pub struct Lint {
     #[command(flatten)]
@@ -46,7 +56,7 @@ pub struct Lint {
     pub dockerfile: super::Dockerfile,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn new core/lz4 https://github.com/lz4/lz4/releases/download/v1.10.0/lz4-1.10.0.tar.gz
@@ -66,7 +76,7 @@ pub struct New {
     pub omit_dev: bool,
 }
 
-#[derive(Debug, Args)]
+#[derive(Args)]
 #[command(after_help = "\
 Examples:
   cairn update                                 list fixes and new versions

@@ -45,6 +45,7 @@ impl Command {
             Command::Diff(args) => args.dockerfile.with(&[args.first.clone(), args.second.clone()]),
             Command::Export(args) => args.dockerfile.with(from_ref(&args.name)),
             Command::Shell(args) => args.dockerfile.with(from_ref(&args.stage)),
+            Command::Show(args) if args.sbom => words(from_ref(&args.name)),
             Command::Seeds(args) => args.dockerfile.with(&args.names),
             Command::Log(args) => {
                 Operands { detection: Detection::AnyDirectory, ..words(from_ref(&args.name)) }

@@ -3,23 +3,18 @@
 #[cfg(feature = "whole")]
 mod application;
 mod plan;
-mod remote;
 
-use crate::args::Build;
-use crate::args::EngineName;
-use crate::output::stage;
-use crate::output::{Output, count, print_json};
-use cairn_build::remote::{Farm, JOBS};
+use crate::args::{Build, EngineName};
+use crate::output::{Output, count, stage};
+use cairn_build::remote::{Farm, JOBS, Settings};
 use cairn_build::reproduce::{Same, conditions};
 use cairn_build::{Built, Engine};
-use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::json::Value;
+use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tree::Name;
-use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
+use cairn_workspace::{BuildOptions, Workspace, names};
 use rustix::process::Signal;
-use std::collections::BTreeSet;
+use serde_json::{Value, json};
+
 use std::sync::Arc;
 
 /// Builds and compares; prints `sha256:… NAME` for each package that was asked for.
@@ -33,7 +28,7 @@ pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
                 .hint("CAIRN_IMAGES names places for pinned images"));
         }
         if stages.is_empty() && !args.dry_run && !args.uncompared {
-            return application::build(workspace, args, output);
+            return application::build(workspace, args, output, args.update);
         }
     }
     check_options(workspace, args, !stages.is_empty())?;
@@ -65,7 +60,7 @@ fn check_options(workspace: &Workspace, args: &Build, has_stages: bool) -> Resul
     let for_stage = |what| Err(Failure::usage(what).hint("name the whole package, without :STAGE"));
     if args.outputs != Default::default() {
         Err(Failure::usage("--tag and --output are for the whole build of an application")
-            .suggest("export NAME FILE"))
+            .suggest("export NAME -o FILE"))
     } else if has_stages && args.update {
         for_stage("a stage has no digest to record")
     } else if has_stages && args.rebuild {
@@ -92,7 +87,7 @@ fn engine(workspace: &Workspace, args: &Build) -> Result<Engine> {
     if args.elsewhere {
         // Nobody waits for the second build once the comparison is killed.
         cairn_sandbox::end_with_parent(Signal::TERM, std::io::stdout())
-            .map_err(|error| Failure::failed("cannot monitor the comparing process").because(&error))?;
+            .map_err(doing("monitor the comparing process"))?;
         let same: Vec<Same> = args.same.iter().map(|same| (*same).into()).collect();
         engine.options.circumstances = conditions::other(&engine.options.circumstances, &same);
         engine.options.idle_cpus = false;
@@ -114,8 +109,18 @@ fn build_packages(
         }
         // What is finished needs no other machine.
         Some(address) if !engine.unfinished(targets)?.is_empty() => {
-            engine.workers =
-                Some(Arc::new(Farm::open(&remote::settings(address, args), engine.store.clone())?));
+            let mut headers = args.remote_header.clone();
+            headers
+                .extend(std::env::var("CAIRN_REMOTE_HEADERS").unwrap_or_default().lines().map(str::to_owned));
+            let cpus = args.engine_args.cpus.unwrap_or(0);
+            let settings = Settings {
+                address,
+                cpus,
+                timeout: args.remote_timeout,
+                headers,
+                insecure: args.remote_insecure,
+            };
+            engine.workers = Some(Arc::new(Farm::open(&settings, engine.store.clone())?));
             engine.options.jobs = args.engine_args.jobs.map_or(JOBS, usize::from);
         }
         _ => {}
@@ -127,39 +132,29 @@ fn build_packages(
         workspace.fetch(engine, targets, args.engine_args.offline)?;
         engine.build(targets)?
     };
-    let recorded = show(workspace, engine, targets, &built, output);
+    let recorded = show(workspace, engine, &built, output);
     if !args.uncompared {
         output.note(&recorded);
     }
     Ok(())
 }
 
-/// Prints the images; gives a sentence that says whether they are the recorded ones.
-fn show(
-    workspace: &Workspace,
-    engine: &Engine,
-    targets: &[Name],
-    built: &[Arc<Built>],
-    output: Output,
-) -> String {
-    let digests = engine.digests.lock().expect("no panic while it is held");
-    let (mut same, mut new, mut text) = (Vec::new(), Vec::new(), String::new());
-    let targets: BTreeSet<&Name> = targets.iter().collect();
-    for built in built.iter().filter(|built| targets.contains(&built.record.name)) {
-        let record = &built.record;
-        let recorded = digests.get(&record.name).is_some_and(|entry| entry.image == record.image);
+/// Prints the images of the engine's targets; gives a sentence that says whether they are the recorded ones.
+fn show(workspace: &Workspace, engine: &Engine, built: &[Arc<Built>], output: Output) -> String {
+    let (mut same, mut new, mut elsewhere) = (Vec::new(), Vec::new(), Vec::new());
+    for built in built.iter().filter(|built| engine.targets.contains(&built.record.name)) {
+        let (record, name) = (&built.record, &built.record.name);
+        let recorded = engine.recorded(name) == Some(record.image);
         if recorded {
-            same.push(&record.name)
+            same.push(name)
         } else {
-            new.push(record.name.as_str())
+            new.push(name.as_str())
         }
-        if output.json {
-            print_json(&result(built, recorded));
-        } else {
-            text += &format!("{} {}\n", record.image, record.name);
+        if !record.origin.is_local() {
+            elsewhere.push(format!("{name}: not built here ({})", record.origin.name()));
         }
+        output.result(&format!("{} {name}", record.image), result(built, recorded));
     }
-    print!("{text}");
     let did = if engine.options.update { "recorded in" } else { "as recorded in" };
     let mut lines = Vec::new();
     match same[..] {
@@ -169,11 +164,7 @@ fn show(
         }
         _ => lines.push(format!("{}: {did} digests/", count(same.len(), "image"))),
     }
-    let elsewhere =
-        built.iter().map(|built| &built.record).filter(|r| targets.contains(&r.name) && !r.origin.is_local());
-    lines.extend(
-        elsewhere.map(|record| format!("{}: not built here ({})", record.name, record.origin.name())),
-    );
+    lines.extend(elsewhere);
     if !new.is_empty() {
         lines.push(format!(
             "nothing to compare with yet: cairn build {}--update {}",
@@ -186,18 +177,18 @@ fn show(
 
 fn result(built: &Built, recorded: bool) -> Value {
     let record = &built.record;
-    Value::object([
-        ("event", Value::from("built")),
-        ("package", record.name.as_str().into()),
-        ("version", record.version.as_str().into()),
-        ("image", record.image.to_string().into()),
-        ("definition", record.definition.to_string().into()),
-        ("platform", record.platform.as_str().into()),
-        ("cached", Value::Bool(built.cached)),
-        ("imported", Value::Bool(!record.origin.is_local())),
-        ("origin", record.origin.name().into()),
-        ("recorded", Value::Bool(recorded)),
-    ])
+    json!({
+        "event": "built",
+        "package": record.name,
+        "version": record.version,
+        "image": record.image,
+        "definition": record.definition,
+        "platform": record.platform.as_str(),
+        "cached": built.cached,
+        "imported": !record.origin.is_local(),
+        "origin": record.origin.name(),
+        "recorded": recorded,
+    })
 }
 
 /// Builds all that does not need what fails.
@@ -211,21 +202,18 @@ fn keep_going(
     // Once more, with nothing left to do: now they are compared, or recorded.
     engine.options.no_cache = false;
     engine.options.rebuild = false;
-    let built: Vec<Name> = attempt.built.iter().map(|built| built.record.name.clone()).collect();
-    let built = engine.build(&built).map_err(Failure::from);
+    let finished: Vec<Name> = attempt.built.iter().map(|built| built.record.name.clone()).collect();
+    let built = engine.build(&finished).map_err(Failure::from);
     let Some((_, first)) = attempt.failed.first() else { return built };
     if let Ok(built) = &built {
-        output.note(&show(workspace, engine, targets, built, output));
+        output.note(&show(workspace, engine, built, output));
     }
     let names: Vec<&str> = attempt.failed.iter().map(|(name, _)| name.as_str()).collect();
-    let mut failure = Failure::new(Kind::Failed, format!("not built: {}", names.join(", ")));
+    let mut failure = Failure::failed(format!("not built: {}", names.join(", ")));
     failure.causes.extend(attempt.failed.iter().map(|(_, error)| error.to_string()));
     failure.causes.extend(built.err().map(|differs| differs.what));
-    let left = targets.iter().filter(|name| !names.contains(&name.as_str()));
-    let left: Vec<&str> = left
-        .filter(|name| !attempt.built.iter().any(|built| built.record.name == **name))
-        .map(Name::as_str)
-        .collect();
+    let left = targets.iter().filter(|name| !finished.contains(name)).map(Name::as_str);
+    let left = Vec::from_iter(left.filter(|name| !names.contains(name)));
     if !left.is_empty() {
         failure = failure.cause(format!("not tried, because they need those: {}", left.join(", ")));
     }

@@ -1,20 +1,20 @@
 //! `cairn diff A B`: in what two images differ, and why they probably do.
 
 use crate::args::Diff;
-use crate::output::difference_json;
-use crate::output::{Output, count, print_json, visible};
+use crate::output::{Output, count, events, print_json, visible};
 use cairn_build::diff::{self, Change, Difference, Known, Side};
 use cairn_build::reproduce::read_image;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::image::Image;
 use cairn_core::index::Index;
-use cairn_core::json::Value;
+
 use cairn_core::store::{Store, TempDir};
-use cairn_workspace::BuildOptions;
+
 use cairn_workspace::Workspace;
+use serde_json::json;
 use std::fs::{self, File};
-use std::io::{self, BufReader, Read, Seek};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -24,7 +24,6 @@ const LOOKED_INTO: usize = 5;
 /// One operand: the image, and where its blobs are.
 struct Operand {
     image: Image,
-    digest: Digest,
     blobs: PathBuf,
     /// Where a file was unpacked.
     _unpacked: Option<TempDir>,
@@ -39,28 +38,24 @@ impl Operand {
 pub fn run(workspace: &Workspace, args: &Diff, output: Output) -> Result<()> {
     let store = workspace.store()?;
     let (first, second) = (operand(workspace, store, &args.first)?, operand(workspace, store, &args.second)?);
-    let found = diff::images(first.side(), second.side(), &Known::default());
-    let found = found.map_err(|e| Failure::failed("the images cannot be compared").because(&e))?;
+    let found =
+        diff::images(first.side(), second.side(), &Known::default()).map_err(doing("compare the images"))?;
+    let (one, other) = (first.image.manifest, second.image.manifest);
     if output.json {
-        let value = Value::object([
-            ("first", Value::from(first.digest.to_string())),
-            ("second", second.digest.to_string().into()),
-            ("differences", Value::Array(found.iter().map(difference_json).collect())),
-        ]);
-        print_json(&value);
+        print_json(json!({"first": one, "second": other, "differences": events::differences(&found)}));
     } else {
         found.iter().for_each(|difference| println!("{}", visible(difference.to_string())));
         look_into(store, &first, &second, &found)?;
     }
-    if first.digest == second.digest {
-        output.note(&format!("equal: {}", first.digest));
+    if one == other {
+        output.note(&format!("equal: {one}"));
         return Ok(());
     }
     Err(Failure::new(
         Kind::Differs,
         format!("{} between {} and {}", count(found.len(), "difference"), args.first, args.second),
     )
-    .cause(format!("{} / {}", first.digest, second.digest)))
+    .cause(format!("{one} / {other}")))
 }
 
 /// A file, a digest, or a package.
@@ -70,7 +65,7 @@ fn operand(workspace: &Workspace, store: &Store, text: &str) -> Result<Operand> 
     }
     let digest = match text.parse() {
         Ok(digest) => digest,
-        Err(_) => last_build(workspace, text)?,
+        Err(_) => super::last_build(workspace, &workspace.lookup()?.find(text)?)?,
     };
     let blobs = store.home().join("blobs/sha256");
     let image = read_image(&blobs, &digest).map_err(|problem| {
@@ -78,23 +73,7 @@ fn operand(workspace: &Workspace, store: &Store, text: &str) -> Result<Operand> 
             .cause(problem)
             .hint("give a file from `cairn export`, or a package that was built on this machine")
     })?;
-    Ok(Operand { image, digest, blobs, _unpacked: None })
-}
-
-/// The image of a package's last build here.
-fn last_build(workspace: &Workspace, text: &str) -> Result<Digest> {
-    let mut engine = workspace.engine(&BuildOptions::OFFLINE)?;
-    let name = workspace.lookup()?.find(text)?;
-    engine.targets.insert(name.clone());
-    if workspace.application().is_some() && engine.finished(&name).is_ok_and(|built| built.is_none()) {
-        // Builds with and without --allow-network are kept apart, and either will do here.
-        engine.options.network ^= true;
-    }
-    let built = engine.finished(&name)?;
-    built.map(|built| built.record.image).ok_or_else(|| {
-        Failure::failed(format!("{name} has not been built on this machine from its current definition"))
-            .suggest(format!("build {name}"))
-    })
+    Ok(Operand { image, blobs, _unpacked: None })
 }
 
 /// An exported file, compressed or not, with one image.
@@ -102,9 +81,7 @@ fn unpack(store: &Store, file: &Path) -> Result<Operand> {
     let failed = || doing::<io::Error>(format!("read {}", file.display()));
     let directory = store.tmp_dir().map_err(doing("write to the store"))?;
     let mut from = BufReader::with_capacity(1 << 20, File::open(file).map_err(failed())?);
-    let mut magic = [0; 2];
-    let packed = from.read_exact(&mut magic).is_ok() && magic == [0x1f, 0x8b];
-    from.rewind().map_err(failed())?;
+    let packed = from.fill_buf().map_err(failed())?.starts_with(&[0x1f, 0x8b]);
     let from: Box<dyn Read> =
         if packed { Box::new(flate2::bufread::GzDecoder::new(from)) } else { Box::new(from) };
     let into = directory.path().join("image");
@@ -112,12 +89,12 @@ fn unpack(store: &Store, file: &Path) -> Result<Operand> {
     unpacked.map_err(|e| Failure::failed(format!("{} is not an image", file.display())).because(&e))?;
     let digest = only_manifest(&into.join("index.json")).ok_or_else(|| {
         Failure::failed(format!("{} is not an OCI layout with one image", file.display()))
-            .suggest("export NAME FILE writes one; so does skopeo copy … oci-archive:FILE")
+            .suggest("export NAME -o FILE writes one; so does skopeo copy … oci-archive:FILE")
     })?;
     let blobs = into.join("blobs/sha256");
     let image = read_image(&blobs, &digest)
         .map_err(|problem| Failure::failed(format!("{}: {digest}", file.display())).cause(problem))?;
-    Ok(Operand { image, digest, blobs, _unpacked: Some(directory) })
+    Ok(Operand { image, blobs, _unpacked: Some(directory) })
 }
 
 fn only_manifest(index: &Path) -> Option<Digest> {
@@ -134,8 +111,7 @@ fn look_into(store: &Store, first: &Operand, second: &Operand, found: &[Differen
     let directory = store.tmp_dir().map_err(doing("write to the store"))?;
     for path in paths {
         for (number, operand) in [("1", first), ("2", second)] {
-            let bytes = diff::content(operand.side(), path);
-            let bytes = bytes.map_err(|e| Failure::failed("the images cannot be read").because(&e))?;
+            let bytes = diff::content(operand.side(), path).map_err(doing("read the images"))?;
             let place = directory.path().join(number);
             fs::write(&place, bytes.unwrap_or_default()).map_err(doing("write to the store"))?;
         }

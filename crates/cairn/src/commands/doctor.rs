@@ -4,13 +4,14 @@ use crate::output::{Output, count};
 use cairn_build::drivers::Foreign;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::hint::Scope;
-use cairn_core::json::Value;
+
 use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::store::TempDir;
 use cairn_fetch::fetch::{client, debian, has_client, is_program};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
 use cairn_workspace::{BuildOptions, Workspace};
+use serde_json::json;
 use std::path::Path;
 
 pub fn run(workspace: &Workspace, output: Output) -> Result<()> {
@@ -35,27 +36,15 @@ pub fn run(workspace: &Workspace, output: Output) -> Result<()> {
     }
 }
 
-fn show(check: &Check, output: Output) {
-    if output.json {
-        let fix = check.fix.as_deref().map_or(Value::Null, Value::from);
-        let value = Value::object([
-            ("check", Value::from(check.name)),
-            ("ok", Value::Bool(check.ok)),
-            ("found", Value::from(check.found.as_str())),
-            ("fix", fix),
-        ]);
-        crate::output::print_json(&value);
-        return;
-    }
-    let mark = match (check.ok, &check.fix) {
+fn show(Check { name, ok, found, fix }: &Check, output: Output) {
+    let mark = match (ok, fix) {
         (true, None) => "ok     ",
         (true, Some(_)) => "missing",
         (false, _) => "FAILED ",
     };
-    println!("{mark} {}: {}", check.name, check.found);
-    if let Some(fix) = &check.fix {
-        println!("        to fix: {fix}");
-    }
+    let mut text = format!("{mark} {name}: {found}");
+    text.extend(fix.iter().map(|fix| format!("\n        to fix: {fix}")));
+    output.result(&text, json!({"check": name, "ok": ok, "found": found, "fix": fix}));
 }
 
 /// Where each kind of source would come from.
@@ -105,9 +94,12 @@ fn store(workspace: &Workspace) -> (Check, Option<TempDir>) {
     let (found, place, fix) = match opened {
         Ok((home, place)) => (home.display().to_string(), Some(place), None),
         Err(failure) => {
-            let why = [failure.what].into_iter().chain(failure.causes).collect::<Vec<_>>().join(": ");
             let fix = failure.hints.first().map(|hint| Scope::NATIVE.render(hint));
-            (why, None, fix.or_else(|| Some("export CAIRN_HOME=DIR, one for each user".to_owned())))
+            (
+                failure.line(),
+                None,
+                fix.or_else(|| Some("export CAIRN_HOME=DIR, one for each user".to_owned())),
+            )
         }
     };
     (Check { name: "store", found, ok: place.is_some(), fix }, place)

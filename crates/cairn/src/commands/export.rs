@@ -1,20 +1,19 @@
-//! `cairn export NAME FILE`: one file that docker, podman and skopeo load.
+//! `cairn export NAME -o FILE`: one file that docker, podman and skopeo load.
 
 use crate::args::Export;
-use crate::output::image_file::{self, Compression};
-use crate::output::print_json;
-use crate::output::{Output, size};
+use crate::output::{Output, image_file, size};
 use cairn_core::failure::Result;
-use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_workspace::Workspace;
+use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
-    let to_pipe = image_file::is_stdout(&args.file);
+    let path = args.output.as_ref().or(args.file.as_ref()).expect("clap requires one of them");
+    let to_pipe = image_file::is_stdout(path);
     if to_pipe {
         output.require_pipe(&format!("export {} - | docker load", args.name))?;
     }
-    workspace.note_outputs([image_file::real_path(&args.file)])?;
+    workspace.note_outputs([image_file::real_path(path)])?;
     let mut engine = workspace.engine(&args.engine_args.options())?;
     let name = workspace.lookup()?.find(&args.name)?;
     let targets = std::slice::from_ref(&name);
@@ -22,28 +21,31 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     workspace.import_layouts(&mut engine, &args.finished.from_layout, targets)?;
     workspace.fetch(&engine, targets, args.engine_args.offline)?;
     let built = engine.build(targets)?;
-    let built = built.iter().find(|b| b.record.name == name).expect("a target is among what was built");
-    workspace.refuse_private_data(&built.record.image)?;
-    let reference = format!("{name}:{}", layout::tag(&built.record.version));
-    let (image, file) = (built.record.image, args.file.display());
-    let named = [(format!("{}{reference}", layout::LOCAL), image)];
-    let compression = Compression::named_by(&args.file).unwrap_or(Compression::Gzip);
-    if let Some(bytes) =
-        image_file::write(&engine.store, &named, layout::Tags::WithAliases, &args.file, compression)?
-    {
+    let record = &built
+        .iter()
+        .find(|built| built.record.name == name)
+        .expect("a target is among what was built")
+        .record;
+    workspace.refuse_private_data(&record.image)?;
+    let (image, file, reference) =
+        (record.image, path.to_string_lossy(), image_file::local_name(&name, &record.version));
+    let gzip = image_file::is_gzip(path).unwrap_or(true);
+    if let Some(bytes) = image_file::write(
+        &engine.store,
+        &[(reference.clone(), image)],
+        layout::Tags::WithAliases,
+        path,
+        gzip,
+    )? {
         output.note(&format!("{file}: {reference}, {}", size(bytes)));
     }
     if to_pipe {
         output.note(&format!("{image} {reference}"));
-    } else if output.json {
-        print_json(&Value::object([
-            ("event", Value::from("exported")),
-            ("package", name.as_str().into()),
-            ("image", image.to_string().into()),
-            ("path", file.to_string().into()),
-        ]));
     } else {
-        println!("{image} {file}");
+        output.result(
+            &format!("{image} {file}"),
+            json!({"event": "exported", "package": name, "image": image, "path": file}),
+        );
     }
     Ok(())
 }

@@ -6,24 +6,23 @@
 //! ```
 
 use crate::args::Fetch;
-use crate::output::{Meter, Output, print_json, redact};
+use crate::output::{Meter, Output, redact};
 use cairn_build::Sources as _;
 use cairn_build::emulator;
 use cairn_build::sources::SourceError;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::json::Value;
+
 use cairn_core::parallel;
 use cairn_core::plan::Source;
 use cairn_core::tree::Name;
 use cairn_fetch::fetch::MAX_DOWNLOADS;
 use cairn_fetch::settings;
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
 use cairn_workspace::sources::{Needed, OTHER_LOCATION, needed};
+use cairn_workspace::{Workspace, names};
 use rustix::fs::{FlockOperation, flock};
+use serde_json::json;
 use std::fs;
-use std::path::Path;
 use std::sync::Mutex;
 
 pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
@@ -41,7 +40,13 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
         }
         let unbuilt = workspace.provide_pins(tree, &targets, false)?;
         if let Some(dir) = &args.locks {
-            workspace.write_locks(dir)?.iter().for_each(|(name, path)| show_context(name, path, output));
+            for (name, path) in workspace.write_locks(dir)? {
+                let path = path.to_string_lossy();
+                output.result(
+                    &format!("--build-context={name}={path}"),
+                    json!({"event": "build-context", "name": name, "path": path}),
+                );
+            }
             return Ok(());
         }
         if !unbuilt.is_empty() {
@@ -87,20 +92,20 @@ fn each(
     let results = parallel::map(&numbered, MAX_DOWNLOADS, |&(index, (name, digest, source))| {
         let mut counted = 0;
         let result = bring(digest, source, &mut |bytes, _| {
-            meter.advance(0, bytes.saturating_sub(counted));
+            meter.advance(0, 0, bytes.saturating_sub(counted));
             counted = bytes;
         });
         let (next, arrived) = &mut *finished.lock().expect("no panic while it is held");
         arrived[index] = Some(result.is_ok());
         while let Some(&Some(ok)) = arrived.get(*next) {
             if ok {
-                meter.suspend(|| show(needed[*next], output));
+                show(needed[*next], output);
             }
             *next += 1;
         }
         match result {
-            Ok(()) => meter.advance(1, 0),
-            Err(_) => meter.fail(),
+            Ok(()) => meter.advance(1, 0, 0),
+            Err(_) => meter.advance(0, 1, 0),
         }
         result.err().map(|why| format!("{name}: {why}"))
     });
@@ -114,28 +119,7 @@ fn each(
 }
 
 fn show((name, digest, source): Needed<'_>, output: Output) {
-    if output.json {
-        print_json(&Value::object([
-            ("event", Value::from("fetched")),
-            ("package", name.as_str().into()),
-            ("source", digest.to_string().into()),
-            ("location", source.url.to_string().into()),
-        ]));
-    } else {
-        println!("{digest} {}", redact(&source.url.to_string()));
-    }
-}
-
-/// Docker's option for the dependencies of a lock file.
-fn show_context(name: &str, path: &Path, output: Output) {
-    let path = path.display().to_string();
-    if output.json {
-        print_json(&Value::object([
-            ("event", "build-context".into()),
-            ("name", name.into()),
-            ("path", path.into()),
-        ]));
-    } else {
-        println!("--build-context={name}={path}");
-    }
+    let location = source.url.to_string();
+    let event = json!({"event": "fetched", "package": name, "source": digest, "location": location});
+    output.result(&format!("{digest} {}", redact(&location)), event);
 }

@@ -1,10 +1,10 @@
 //! `cairn key`: who is trusted with what, and changing that.
 
 use crate::args::{KeyAdd, KeyCommand, KeySelection};
-use crate::output::Output;
-use crate::output::prompt;
+use crate::output::{Output, prompt};
 use cairn_core::date;
 use cairn_core::failure::Result;
+use cairn_review::history::earlier;
 use cairn_sign::key::lifetime::Keys;
 use cairn_sign::key::{Addition, NewKey, Owner};
 use cairn_trust::directory::TrustFiles;
@@ -52,7 +52,8 @@ fn change(
     workspace.require_chosen()?;
     let before = workspace.proposal()?;
     let (after, root) = before.amend(edit(Keys::of(&before, &args.person, args.key.as_deref())?)?)?;
-    prompt::show_changes(workspace.root()?, &after, &root);
+    let tree = workspace.root()?;
+    eprintln!("{}", after.changes(&root, &|path, hash| earlier(tree, path, hash)).join("\n"));
     prompt::show_proposed(&root, output);
     output.note(
         "Commit trust/. This takes effect when enough root signers have run: cairn policy sign --as PERSON",
@@ -74,10 +75,8 @@ fn list(workspace: &Workspace, output: Output) -> Result<()> {
                 None => format!("until {}", date::show(key.not_after.0)),
             };
             let (id, organisation, key) = (&person.id, &person.organisation, &key.fingerprint);
-            output.result(
-&format!("{id} ({organisation})  {}  {key}  {state}", roles.join(" ")),
-json!({"person": id, "organisation": organisation, "roles": roles, "key": key, "state": state}),
-);
+            let event = json!({"person": id, "organisation": organisation, "roles": roles, "key": key, "state": state});
+            output.result(&format!("{id} ({organisation})  {}  {key}  {state}", roles.join(" ")), event);
         }
     }
     Ok(())

@@ -1,18 +1,17 @@
 //! `cairn lint`: what a package does not do as the others do.
 
 use crate::args::{Lint, Names};
-use crate::output::{Meter, Output, count};
+use crate::output::{Meter, Output, count, visible};
 use cairn_core::branches::Branches;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
-use cairn_core::text::visible;
+
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::lint::names::NameTable;
 use cairn_packaging::lint::records::Recorded;
 use cairn_packaging::lint::shared_archives::SharedArchives;
 use cairn_packaging::lint::{Finding, assembly, definition, image, second_places, sources, unneeded};
-use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
+use cairn_workspace::{BuildOptions, Workspace};
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
@@ -35,7 +34,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
     let packages: Vec<&Package> = names.iter().map(|name| &tree.packages[name]).collect();
     sources::scan_all(&packages, &engine.store, |total| {
         let meter = Meter::new(output, "Scanned", total);
-        move |bytes| meter.advance(1, bytes)
+        move |bytes| meter.advance(1, 0, bytes)
     });
     let results = parallel::map(&packages, parallel::cpus(), |package| {
         let image = built.get(&package.name).map(|built| {
@@ -131,7 +130,14 @@ fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<
         let package = engine.tree.packages[&name].clone();
         for (span, dependency) in unneeded::dependencies(&package.recipe) {
             let needed = unneeded::is_needed(&engine, &package, span, image)?;
-            report_dependency(&name, &dependency, needed, output);
+            let text = match needed {
+                true => format!("needed      {name}: {dependency}"),
+                false => format!("NOT NEEDED  {name}: {dependency}: without it the same image comes out"),
+            };
+            output.result(
+                &text,
+                json!({"event": "dependency", "package": name, "dependency": dependency, "needed": needed}),
+            );
             removable += usize::from(!needed);
         }
     }
@@ -139,16 +145,4 @@ fn run_unneeded(workspace: &Workspace, names: &Names, output: Output) -> Result<
         0 => Ok(()),
         n => Err(Failure::failed(format!("{} can be removed", count(n, "line")))),
     }
-}
-
-fn report_dependency(name: &Name, dependency: &str, needed: bool, output: Output) {
-    let text = if needed {
-        format!("needed      {name}: {dependency}")
-    } else {
-        format!("NOT NEEDED  {name}: {dependency}: without it the same image comes out")
-    };
-    output.result(
-        &text,
-        json!({"event": "dependency", "package": name, "dependency": dependency, "needed": needed}),
-    );
 }

@@ -1,19 +1,16 @@
 //! `cairn log NAME`: what the last build of a package printed, and where its time goes.
 
 use crate::args::Log;
-use crate::output::failure::printing;
-use crate::output::stage;
-use crate::output::{Output, print_json, visible};
+use crate::output::{Output, print_json, printing, stage, visible};
 use cairn_build::logs::{self, Entry};
 use cairn_build::progress::Silent;
 use cairn_core::containerfile::Kind;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::json::Value;
+
 use cairn_core::text;
 use cairn_core::tree::{Name, Package, Tree};
-use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
+use cairn_workspace::{BuildOptions, Workspace, names};
+use serde_json::json;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
@@ -59,7 +56,12 @@ pub fn run(workspace: &Workspace, args: &Log, output: Output) -> Result<()> {
         entries.drain(..entries.len() - 1);
     }
     if output.json {
-        entries.iter().for_each(show_json);
+        for Entry { place, text, state, path, .. } in entries {
+            // The path instead of the bytes, which may be no text.
+            print_json(
+                json!({"event": "log", "place": place, "text": text, "state": state.as_str(), "path": path.to_string_lossy()}),
+            );
+        }
         return Ok(());
     }
     for (place, entry) in entries.iter().enumerate() {
@@ -103,8 +105,8 @@ fn none(name: &Name, tree: Option<&Tree>) -> Failure {
         return unknown;
     }
     let runs = |package: &Package| {
-        let lines = package.recipe.stages.iter().flat_map(|stage| &stage.instructions);
-        lines.into_iter().any(|line| matches!(line.kind, Kind::Run(_)))
+        let mut lines = package.recipe.stages.iter().flat_map(|stage| &stage.instructions);
+        lines.any(|line| matches!(line.kind, Kind::Run(_)))
     };
     let package = tree.and_then(|tree| tree.packages.get(name));
     if package.is_some_and(|package| !runs(package)) {
@@ -146,15 +148,4 @@ fn follow(build: &Path, mut entry: Entry, mut log: File) -> Result<()> {
             None => return Ok(()),
         }
     }
-}
-
-/// The path instead of the bytes, which may be no text.
-fn show_json(entry: &Entry) {
-    print_json(&Value::object([
-        ("event", Value::from("log")),
-        ("place", entry.place.as_str().into()),
-        ("text", entry.text.as_str().into()),
-        ("state", entry.state.as_str().into()),
-        ("path", entry.path.to_string_lossy().into_owned().into()),
-    ]));
 }

@@ -8,8 +8,7 @@ use cairn_core::tree::{RECIPE, TEST};
 use cairn_core::url::is_url;
 use cairn_packaging::Packager;
 use cairn_packaging::new::{self, NewPackage, locked, write};
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
+use cairn_workspace::{Workspace, names};
 use serde_json::json;
 use std::path::Path;
 

@@ -7,11 +7,10 @@ use cairn_client::publishers::Download;
 use cairn_client::settings::Settings;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::json::Value;
+
 use cairn_core::tree::application::SETTINGS;
 use cairn_pin::{Document, Outcome, Pinner, Remarks, catalogue, compose};
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
+use cairn_workspace::{Workspace, names};
 use serde_json::json;
 
 pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
@@ -56,9 +55,9 @@ fn report(outcome: &Outcome<'_>, remarks: Remarks, check: bool, output: Output) 
     let Remarks { warnings, questions, suggestions, obstacles } = remarks;
     if output.json {
         let warnings = [&questions[..], &warnings, &obstacles].concat();
-        print_json(&Value::of(&json!({
+        print_json(json!({
             "event": "pins", "changes": changes, "warnings": warnings, "left": obstacles, "suggestions": suggestions
-        })));
+        }));
     } else {
         match outcome.is_translation {
             true => print!("{}", visible(outcome.diff())),
@@ -100,10 +99,18 @@ pub fn compose(workspace: &Workspace, args: &Compose, output: Output) -> Result<
     let catalogue = catalogue::search(workspace, &from, &site, &settings, &|_| false)?.swap_remove(0);
     let find = |text: &String| names::among_published(&catalogue.address, &catalogue.images, text);
     let names: Vec<_> = args.names.iter().map(find).collect::<Result<_>>()?;
-    let (text, used) = compose::containerfile(workspace, &from, &catalogue, &names, args.unvouched)?;
+    let (text, used, lacking) = compose::containerfile(workspace, &from, &catalogue, &names, args.unvouched)?;
     used.iter().try_for_each(|name| catalogue.record(&mut settings, name))?;
     write_whole(&args.output, text.as_bytes())?;
     cairn_build::gc::pins::remember(workspace.store()?, &args.output)?;
+    if !lacking.is_empty() {
+        let failure = Failure::new(
+            Kind::Differs,
+            format!("{} was written, but its image lacks files", args.output.display()),
+        );
+        return Err(Failure { causes: lacking, ..failure }
+            .hint("delete it, and name the packages that have those files too"));
+    }
     output.note(&format!(
         "Wrote {}. Next, in its directory: cairn lint . && cairn build -o image.tar .",
         args.output.display()

@@ -3,11 +3,10 @@
 mod setup;
 
 use crate::args::PolicyCommand;
-use crate::output::Output;
-use crate::output::prompt;
+use crate::output::{Output, count, prompt, visible_line};
 use cairn_core::date;
 use cairn_core::failure::Result;
-use cairn_core::text::{count, visible_line};
+
 use cairn_publish::export;
 use cairn_review::history::earlier;
 use cairn_trust::authority::Purpose;

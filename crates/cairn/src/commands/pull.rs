@@ -1,8 +1,7 @@
 //! `cairn pull NAME`: a finished image from a published directory, near or far. Nothing is built instead.
 
 use crate::args::Pull;
-use crate::output::image_file::{self, Compression};
-use crate::output::{Output, count, size};
+use crate::output::{Output, count, image_file, size};
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::layout;
 use cairn_core::tree::Name;
@@ -40,16 +39,13 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
             if !to_pipe {
                 show(&permit, output);
             }
-            pulled.push((
-                format!("{}{name}:{}", layout::LOCAL, layout::tag(&permit.subject().version)),
-                permit.image(),
-            ));
+            pulled.push((image_file::local_name(name, &permit.subject().version), permit.image()));
         }
         workspace.warn_of(&cairn_trust::expiry::below(&verifier.gate, &names));
     }
     if let Some(file) = &args.output {
-        let compression = Compression::named_by(file).unwrap_or(Compression::None);
-        return image_file::write(workspace.store()?, &pulled, layout::Tags::WithAliases, file, compression)
+        let gzip = image_file::is_gzip(file) == Some(true);
+        return image_file::write(workspace.store()?, &pulled, layout::Tags::WithAliases, file, gzip)
             .map(drop);
     }
     let next = match has_tree && !args.names[0].contains([':', '@', '.']) {

@@ -7,8 +7,7 @@
 //! ```
 
 use crate::args::{Reproduce, WitnessName};
-use crate::output::difference_json;
-use crate::output::{Output, print_json, visible};
+use crate::output::{Output, events, print_json, visible};
 use cairn_build::drivers::Foreign;
 use cairn_build::reproduce::advice::advice;
 use cairn_build::reproduce::second_site::SecondSite;
@@ -18,9 +17,10 @@ use cairn_build::{Built, Engine};
 use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_core::graph;
 use cairn_core::hint::Hint;
-use cairn_core::json::Value;
+
 use cairn_core::tree::Name;
 use cairn_workspace::Workspace;
+use serde_json::json;
 use std::collections::BTreeSet;
 use std::io::IsTerminal;
 use std::sync::Arc;
@@ -45,7 +45,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
         auto: !args.once && args.with.contains(&WitnessName::Auto),
         same: args.same.iter().map(|same| (*same).into()).collect(),
         all: args.all,
-        quiet: output.quiet || output.json,
+        quiet: output.quiet,
     };
     // `--once` takes no step from the store, so it has no use for those that it leaves.
     if !args.packages.names.is_empty() && !args.once {
@@ -156,16 +156,10 @@ fn changed(
         let record = &built.record;
         match witnesses.earlier(engine, record, recorded)? {
             None => changed.push((record.milliseconds, record.name.clone())),
-            Some(witnesses) if output.json => {
-                let value = Value::object([
-                    ("package", Value::from(record.name.as_str())),
-                    ("equal", Value::Bool(true)),
-                    ("first", record.image.to_string().into()),
-                    ("earlier", witnesses.into()),
-                ]);
-                print_json(&value);
-            }
-            Some(witnesses) => println!("equal {} {} (earlier: {witnesses})", record.name, record.image),
+            Some(witnesses) => output.result(
+                &format!("equal {} {} (earlier: {witnesses})", record.name, record.image),
+                json!({"package": record.name, "equal": true, "first": record.image, "earlier": witnesses}),
+            ),
         }
     }
     changed.sort();
@@ -184,15 +178,14 @@ fn named_engines(args: &Reproduce) -> impl Iterator<Item = Foreign> {
 fn show(result: &Reproduced, output: Output) {
     let (name, first) = (&result.first.record.name, result.first.record.image);
     if output.json {
-        let value = Value::object([
-            ("package", Value::from(name.as_str())),
-            ("witness", result.witness.as_str().into()),
-            ("equal", Value::Bool(result.is_equal())),
-            ("first", first.to_string().into()),
-            ("second", result.second.to_string().into()),
-            ("differences", Value::Array(result.differences.iter().map(difference_json).collect())),
-        ]);
-        print_json(&value);
+        print_json(json!({
+            "package": name,
+            "witness": result.witness,
+            "equal": result.is_equal(),
+            "first": first,
+            "second": result.second,
+            "differences": events::differences(&result.differences),
+        }));
     } else if result.is_equal() {
         println!("equal {name} {first} ({})", result.witness);
     } else {
@@ -222,7 +215,7 @@ fn explain(workspace: &Workspace, engine: &Engine, result: &Reproduced, output: 
         }
         return;
     }
-    match workspace.digests().ok().and_then(|digests| digests.get(&first.name)).map(|entry| entry.image) {
+    match engine.recorded(&first.name) {
         Some(image) if image == first.image => eprintln!("The first image is the recorded one."),
         Some(image) if image == result.second => {
             let rebuild = workspace.scope().render(&Hint::Command(format!("build --rebuild {}", first.name)));

@@ -1,14 +1,15 @@
 //! `cairn seeds NAME…`: the opaque bytes that images rest on.
 
 use crate::args::Seeds;
-use crate::output::{Output, count, print_json};
+use crate::output::{Output, count, visible_line};
 use cairn_build::seeds::generated::Records;
 use cairn_build::seeds::{Ancestry, Opaque, below, sum};
 use cairn_core::failure::{Failure, Result};
-use cairn_core::json::Value;
+
 use cairn_core::platform::Platform;
-use cairn_core::text::visible_line;
+
 use cairn_workspace::Workspace;
+use serde_json::json;
 use std::collections::BTreeSet;
 
 pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
@@ -29,11 +30,25 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         if unchecked.is_empty() {
             output.note("The records in provenance/ leave no build file to read.");
         }
-        unchecked.iter().for_each(|(archive, line)| show_unchecked(archive, line, output));
+        for (archive, line) in unchecked {
+            output.result(
+                &visible_line(format!("{archive}: {line}")),
+                json!({"archive": archive, "text": line}),
+            );
+        }
         return Ok(());
     }
     found.sort_by_key(Opaque::rank);
-    found.iter().for_each(|opaque| show(opaque, output));
+    for opaque in &found {
+        let event = json!({
+            "opaque": opaque.place,
+            "bytes": opaque.bytes.map(u64::cast_signed),
+            "sha256": opaque.digest,
+            "seed": opaque.is_seed(),
+            "text": Some(&opaque.what).filter(|text| !text.is_empty()),
+        });
+        output.result(&opaque.line(), event);
+    }
     if !output.json {
         println!("{}", sum(&found));
     }
@@ -48,27 +63,4 @@ pub fn run(workspace: &Workspace, args: &Seeds, output: Output) -> Result<()> {
         output.note(&format!("Some build files of {archives} remain unchecked; --generated lists them."));
     }
     Ok(())
-}
-
-fn show_unchecked(archive: &str, line: &str, output: Output) {
-    if output.json {
-        print_json(&Value::object([("archive", Value::from(archive)), ("text", line.into())]));
-    } else {
-        println!("{}", visible_line(format!("{archive}: {line}")));
-    }
-}
-
-fn show(opaque: &Opaque, output: Output) {
-    if output.json {
-        let text = |text: String| if text.is_empty() { Value::Null } else { text.into() };
-        print_json(&Value::object([
-            ("opaque", Value::from(opaque.place.as_str())),
-            ("bytes", opaque.bytes.map_or(Value::Null, |bytes| Value::Number(bytes as i64))),
-            ("sha256", opaque.digest.map_or(Value::Null, |digest| digest.to_string().into())),
-            ("seed", Value::Bool(opaque.is_seed())),
-            ("text", text(opaque.what.clone())),
-        ]));
-        return;
-    }
-    println!("{}", opaque.line());
 }

@@ -1,28 +1,23 @@
 //! `cairn shell NAME[:STAGE]`: look around where a RUN line runs.
 
 use crate::args::Shell;
-use crate::output::Output;
+use crate::output::{Output, give_up_terminal};
 use cairn_build::Streams;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_sandbox::Status;
-use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
+use cairn_workspace::{BuildOptions, Workspace};
 use std::fs::File;
 use std::io::{self, IsTerminal};
 use std::os::fd::AsFd;
 use std::process::ExitCode;
-use std::sync::Arc;
 
 pub fn run(workspace: &Workspace, args: &Shell, output: Output) -> Result<ExitCode> {
     let streams = streams(workspace, args)?;
-    let mut engine = workspace.engine(&BuildOptions::ONLINE)?;
-    let view = Arc::new(output.view(workspace.estimator(&engine, false)));
-    engine.progress = view.clone();
+    let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let (name, stage) = workspace.lookup()?.find_stage(&args.stage)?;
     workspace.provide_images(&engine, std::slice::from_ref(&name), false)?;
     let shell = engine.shell(&name, stage.as_deref())?;
-    // From here on the terminal is the shell's.
-    view.end();
+    give_up_terminal();
     if let Some(error) = &shell.failed {
         output.note(&format!(
             "{error}\nYou see the files as they were before the failed step. Changes are discarded on exit."

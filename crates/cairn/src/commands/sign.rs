@@ -2,13 +2,14 @@
 //! goes into one set of each kind.
 
 use crate::args::{self, Consent, Sign, StatementKinds, Withdraw};
-use crate::output::prompt::{confirm_changes, confirm_lockout};
-use crate::output::{Output, count};
+use crate::output::prompt::confirm_lockout;
+use crate::output::{Output, count, visible_line};
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::reference::Reference;
-use cairn_core::text::visible_line;
+
 use cairn_core::tree::Tree;
+use cairn_review::Review;
 use cairn_sign::key::{Addition, NewKey, Owner};
 use cairn_sign::reviews::{self, Opinions, Shown, Unseen};
 use cairn_sign::session::{Desk, Seen, Session};
@@ -17,10 +18,10 @@ use cairn_sign::snapshot;
 use cairn_trust::near_miss;
 use cairn_trust::statement::Snapshot;
 use cairn_trust::subject::{self, Subject};
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
 use cairn_workspace::trust::now;
+use cairn_workspace::{Workspace, names};
 use serde_json::json;
+use std::io::IsTerminal;
 use std::path::PathBuf;
 
 pub fn run(workspace: &Workspace, args: &Sign, output: Output) -> Result<()> {
@@ -163,8 +164,29 @@ struct Terminal<'a> {
 }
 
 impl Desk for Terminal<'_> {
+    /// Shows the changes, even with `--quiet`, and asks for consent to them.
     fn confirm_changes(&self, changes: &[Unseen<'_>]) -> Result<()> {
-        confirm_changes(self.workspace, changes, self.consent)
+        let Terminal { workspace, consent, .. } = *self;
+        let (fetch, other) = (workspace.sources(true)?, workspace.on(workspace.platform().other()));
+        let write = |text: &str| eprint!("{text}");
+        let out = Review { searches_large_sources: false, ..workspace.review(&fetch, &write)? };
+        for Unseen { change, omitted_parts } in changes {
+            if let Some(parts) = omitted_parts {
+                let parts = count(*parts, "part");
+                out.line(&format!("{}: cairn review marked {parts} \"not shown\"", change.title()));
+                continue;
+            }
+            let side = if change.platform() == workspace.platform() { workspace } else { &other };
+            if let Err(why) = side.show_change(&out, change) {
+                out.omit(&format!("the rest of {}: {}", change.title(), why.what));
+                out.line(&format!(
+                    "To see it: cairn {}review {}",
+                    side.scope().platform_option(),
+                    change.name()
+                ));
+            }
+        }
+        consent.agree("Your signature covers all of the above. Sign?", Failure::failed("nothing was signed"))
     }
 
     fn confirm_lockout(&self, why: &str) -> Result<()> {
@@ -177,6 +199,12 @@ impl Desk for Terminal<'_> {
 
     fn signed(&self, subject: &Subject, kind: &str) {
         let event = json!({"event": "signed", "package": subject.name, "kind": kind, "person": self.person});
+        // Scripts get the statement's type, as it is in the names of its files. People get the manual's word.
+        let kind = match (kind, std::io::stdout().is_terminal()) {
+            ("maintainer", true) => "proposal",
+            ("reproduction", true) => "vote",
+            _ => kind,
+        };
         self.output.result(&format!("{} {kind} {}", subject.name, self.person), event);
         let package = &self.tree.packages[&subject.name];
         for file in near_miss::stray_files(package) {

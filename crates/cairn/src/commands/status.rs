@@ -1,12 +1,12 @@
 //! `cairn status`: what is due, from whom, what expires when, and what to type next.
 
-use crate::args::{self};
+use crate::args;
 use crate::output::summary::{abridge, impact_json, impact_lines, tally, totals};
-use crate::output::{Output, visible};
+use crate::output::{Output, visible, visible_line};
 use cairn_core::date;
 use cairn_core::failure::Result;
 use cairn_core::platform::Platform;
-use cairn_core::text::visible_line;
+
 use cairn_status::agenda::{Agenda, Duty};
 use cairn_status::{Overview, StatusOptions};
 use cairn_trust::expiry::{Deadline, Expiring};

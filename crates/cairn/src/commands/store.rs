@@ -4,22 +4,20 @@ use crate::args::{Fsck, Gc};
 use crate::output::{Output, count, print_json, size, visible};
 use cairn_build::gc::Retention;
 use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::json::Value;
+
 use cairn_core::store::Examined;
 use cairn_workspace::Workspace;
+use serde_json::json;
 
 /// Compares everything in the store with its hash.
 pub fn fsck(workspace: &Workspace, args: &Fsck, output: Output) -> Result<()> {
     let store = workspace.store()?;
     let Examined { things, problems } = store.examine().map_err(doing("read the store"))?;
     for problem in &problems {
-        if output.json {
-            let path = problem.path.to_string_lossy().into_owned();
-            let what = Value::from(problem.what.as_str());
-            print_json(&Value::object([("path", Value::from(path)), ("problem", what)]));
-        } else {
-            println!("{}", visible(problem.to_string()));
-        }
+        output.result(
+            &visible(problem.to_string()),
+            json!({"path": problem.path.to_string_lossy(), "problem": problem.what}),
+        );
         if args.delete {
             store.discard(problem).map_err(doing(format!("delete {}", problem.path.display())))?;
         }
@@ -43,13 +41,7 @@ pub fn gc(workspace: Workspace, args: &Gc, output: Output) -> Result<()> {
         Retention { dry_run: args.dry_run, keep_days: args.keep_days, forget_missing: args.forget_missing };
     let freed = workspace.collect_garbage(&policy)?;
     if output.json {
-        let number = |n: u64| Value::Number(i64::try_from(n).unwrap_or(i64::MAX));
-        let (removed, bytes) = (number(freed.items), number(freed.bytes));
-        print_json(&Value::object([
-            ("removed", removed),
-            ("bytes", bytes),
-            ("dryRun", Value::Bool(args.dry_run)),
-        ]));
+        print_json(json!({"removed": freed.items, "bytes": freed.bytes, "dryRun": args.dry_run}));
     }
     let (items, bytes) = (count(freed.items as usize, "item"), size(freed.bytes));
     output.note(&match args.dry_run {

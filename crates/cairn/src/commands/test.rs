@@ -6,25 +6,13 @@
 //! not run again. `--upstream` does the same with `upstream-test`.
 
 use crate::args::Test;
-use crate::output::{Output, duration, print_json, visible};
+use crate::output::{Output, duration, milliseconds, visible};
 use cairn_build::{Attempt, Engine};
 use cairn_core::failure::{Failure, Result};
-use cairn_core::json::Value;
-use cairn_core::tree::{Name, TEST, UPSTREAM_TEST};
-use cairn_workspace::Workspace;
-use cairn_workspace::names;
 
-/// How the test of one package ended.
-enum Outcome {
-    /// It passed, now or (`None`) before.
-    Passed(Option<f64>),
-    /// It failed; the whole message.
-    Failed(String),
-    /// Something it needs could not be built.
-    NotRun,
-    /// This file does not exist.
-    Missing(&'static str),
-}
+use cairn_core::tree::{Name, TEST, UPSTREAM_TEST};
+use cairn_workspace::{Workspace, names};
+use serde_json::json;
 
 /// One test that was asked for.
 struct Wanted {
@@ -61,14 +49,7 @@ pub fn run(workspace: &Workspace, args: &Test, output: Output) -> Result<()> {
     tests.iter().try_for_each(|test| names::require_readable(&engine.tree, test))?;
     workspace.try_fetch(&engine, &tests, args.engine_args.offline)?;
     let attempt = engine.attempt(&tests)?;
-    let mut wrong = Vec::new();
-    for one in &wanted {
-        let outcome = outcome(&engine, one, &attempt);
-        report(&one.package, &outcome, output);
-        if !matches!(outcome, Outcome::Passed(_)) {
-            wrong.push(one);
-        }
-    }
+    let wrong = Vec::from_iter(wanted.iter().filter(|one| !report(&engine, one, &attempt, output)));
     for (name, error) in attempt.failed.iter().filter(|(name, _)| !name.is_test()) {
         output.note(&format!("{name} was not built: {error}"));
     }
@@ -85,48 +66,36 @@ fn exists(engine: &Engine, test: &Name) -> bool {
     engine.tree.packages.contains_key(test) || engine.tree.broken.contains_key(test)
 }
 
-fn outcome(engine: &Engine, Wanted { test, file, .. }: &Wanted, attempt: &Attempt) -> Outcome {
-    if let Some(built) = attempt.built.iter().find(|built| built.record.name == *test) {
-        return Outcome::Passed(if built.cached { None } else { Some(built.seconds) });
-    }
-    match attempt.failed.iter().find(|(failed, _)| failed == test) {
-        Some((_, error)) => Outcome::Failed(error.to_string()),
-        None if exists(engine, test) => Outcome::NotRun,
-        None => Outcome::Missing(file),
-    }
-}
-
-fn report(name: &Name, outcome: &Outcome, output: Output) {
-    if output.json {
-        print_json(&json(name, outcome));
-        return;
-    }
-    match outcome {
-        Outcome::Passed(Some(seconds)) => println!("passed   {name}  {}", duration(*seconds)),
-        Outcome::Passed(None) => println!("passed   {name}  before, on the same images"),
-        Outcome::Failed(error) => {
-            println!("FAILED   {name}");
-            visible(error).lines().for_each(|line| println!("  {line}"));
+/// Prints how a test ended, and returns whether it passed.
+fn report(
+    engine: &Engine,
+    Wanted { package, test, file }: &Wanted,
+    attempt: &Attempt,
+    output: Output,
+) -> bool {
+    let passed = attempt.built.iter().find(|built| built.record.name == *test);
+    let error = attempt.failed.iter().find(|(failed, _)| failed == test).map(|(_, error)| error.to_string());
+    let (result, text) = match (passed, &error) {
+        (Some(built), _) if built.cached => {
+            ("passed", format!("passed   {package}  before, on the same images"))
         }
-        Outcome::NotRun => println!("NOT RUN  {name}  something it needs is not built"),
-        Outcome::Missing(file) => println!("NO TEST  {name}  expected packages/{name}/{file}"),
-    }
-}
-
-fn json(name: &Name, outcome: &Outcome) -> Value {
-    let (result, cached, milliseconds, message) = match outcome {
-        Outcome::Passed(seconds) => ("passed", seconds.is_none(), *seconds, None),
-        Outcome::Failed(error) => ("failed", false, None, Some(error.as_str())),
-        Outcome::NotRun => ("not-run", false, None, None),
-        Outcome::Missing(_) => ("missing", false, None, None),
+        (Some(built), _) => ("passed", format!("passed   {package}  {}", duration(built.seconds))),
+        (_, Some(error)) => {
+            ("failed", format!("FAILED   {package}\n  {}", error.trim_end().replace('\n', "\n  ")))
+        }
+        _ if exists(engine, test) => {
+            ("not-run", format!("NOT RUN  {package}  something it needs is not built"))
+        }
+        _ => ("missing", format!("NO TEST  {package}  expected packages/{package}/{file}")),
     };
-    let number = |seconds: f64| Value::Number((seconds * 1000.0).round() as i64);
-    Value::object([
-        ("event", Value::from("test")),
-        ("package", name.as_str().into()),
-        ("result", result.into()),
-        ("cached", Value::Bool(cached)),
-        ("ms", milliseconds.map_or(Value::Null, number)),
-        ("message", message.map_or(Value::Null, Value::from)),
-    ])
+    let event = json!({
+        "event": "test",
+        "package": package,
+        "result": result,
+        "cached": passed.is_some_and(|built| built.cached),
+        "ms": passed.filter(|built| !built.cached).map(|built| milliseconds(built.seconds)),
+        "message": error,
+    });
+    output.result(&visible(text), event);
+    passed.is_some()
 }

@@ -1,12 +1,11 @@
 //! `cairn update`: fixes and newer versions, from a list of them to tested commits.
 
 use crate::args::Update;
-use crate::output::{Output, count, print_json};
+use crate::output::{Output, count, join, print_json, visible_line};
 use cairn_build::Engine;
 use cairn_core::branches::Branches;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::json::Value;
-use cairn_core::text::visible_line;
+
 use cairn_core::tree::{Name, Package};
 use cairn_packaging::provenance::record;
 use cairn_packaging::update::apply::{Mode, Updater};
@@ -17,9 +16,8 @@ use cairn_packaging::update::plan::Edit;
 use cairn_packaging::update::relock;
 use cairn_packaging::update::settled::Settled;
 use cairn_packaging::{Packager, mirror_table};
-use cairn_workspace::BuildOptions;
-use cairn_workspace::Workspace;
 use cairn_workspace::trust::now;
+use cairn_workspace::{BuildOptions, Workspace};
 use serde_json::json;
 use std::collections::BTreeSet;
 
@@ -48,12 +46,16 @@ pub fn run(workspace: &Workspace, args: &Update, output: Output) -> Result<()> {
     if args.records.is_some() {
         return complete_records(workspace, &packages, args, output);
     }
-    update(workspace, &names, args, output)
+    update(workspace, packager, &names, args, output)
 }
 
-fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) -> Result<()> {
-    let packager = Packager::of(workspace)?;
-    let packages = Vec::from_iter(names.iter().filter_map(|name| packager.tree.packages.get(name)));
+fn update(
+    workspace: &Workspace,
+    packager: Packager<'_>,
+    names: &[Name],
+    args: &Update,
+    output: Output,
+) -> Result<()> {
     let branches = &Branches::load(packager.root)?;
     let (settled, named) = (&Settled::read(packager.root)?, !args.packages.names.is_empty());
     let options = Options { branches, settled, now: now()?, only_fixes: args.fixes, named };
@@ -67,9 +69,11 @@ fn update(workspace: &Workspace, names: &[Name], args: &Update, output: Output) 
     } else {
         Mode::Show
     };
-    let survey = match (&args.to, &packages[..]) {
+    let survey = match (&args.to, names) {
         (None, _) => check::survey(&packager, names, options),
-        (Some(version), [package]) => check::named(&packager, package, args.source.as_deref(), version)?,
+        (Some(version), [name]) if packager.tree.packages.contains_key(name) => {
+            check::named(&packager, &packager.tree.packages[name], args.source.as_deref(), version)?
+        }
         (Some(_), _) => return Err(Failure::usage("--to is for one package")),
     };
     let engine = &|| workspace.engine(&BuildOptions::ONLINE);
@@ -143,20 +147,17 @@ fn show_missing(fixes: Vec<Edit>, mut unread: Vec<(Name, String)>, output: Outpu
     unread.sort();
     if output.json {
         for Edit { package, from, to, .. } in &fixes {
-            print_json(&Value::of(
-                &json!({"event": "missing", "package": package, "from": from, "version": to}),
-            ));
+            print_json(json!({"event": "missing", "package": package, "from": from, "version": to}));
         }
         for (package, revision) in &unread {
-            print_json(&Value::of(&json!({"event": "unread", "package": package, "version": revision})));
+            print_json(json!({"event": "unread", "package": package, "version": revision}));
         }
         return;
     }
     let mut parts = Vec::new();
     if !fixes.is_empty() {
-        let fixes =
-            Vec::from_iter(fixes.iter().map(|edit| format!("{} {} → {}", edit.package, edit.from, edit.to)));
-        parts.push(format!("{} (fixes)", fixes.join(", ")));
+        let fixes = fixes.iter().map(|edit| format!("{} {} → {}", edit.package, edit.from, edit.to));
+        parts.push(join(fixes, ", ") + " (fixes)");
     }
     if !unread.is_empty() {
         let revisions = Vec::from_iter(unread.iter().map(|(name, revision)| format!("{name} {revision}")));
@@ -203,31 +204,19 @@ fn complete_mirrors(packager: &Packager<'_>, packages: &[&Package], output: Outp
 
 fn remark(event: &str, package: &Name, message: &str, output: Output) {
     if output.json {
-        print_json(&Value::of(&json!({"event": event, "package": package, "message": message})));
+        print_json(json!({"event": event, "package": package, "message": message}));
     }
     output.note(&format!("{package}: {message}"));
 }
 
-fn show(edit: &Edit, is_fix: bool, output: Output) {
-    if !output.json {
-        for (from, to) in edit.from.split(',').zip(edit.to.split(',')) {
-            println!(
-                "{} {} → {}{}",
-                edit.package,
-                visible_line(from),
-                visible_line(to),
-                if is_fix { " (fixes)" } else { "" }
-            );
-        }
-        return;
-    }
+fn show(Edit { package, from, to, old_text, text, .. }: &Edit, is_fix: bool, output: Output) {
+    let mark = if is_fix { " (fixes)" } else { "" };
+    let moves = from
+        .split(',')
+        .zip(to.split(','))
+        .map(|(from, to)| visible_line(format!("{package} {from} → {to}{mark}")));
     let line = |line: &Change<'_>| json!({"line": line.number, "old": line.old, "new": line.new});
-    print_json(&Value::of(&json!({
-        "event": "update",
-        "package": edit.package,
-        "from": edit.from,
-        "version": edit.to,
-        "fixes": is_fix,
-        "lines": Vec::from_iter(changes(&edit.old_text, &edit.text).iter().map(line)),
-    })));
+    let lines = Vec::from_iter(changes(old_text, text).iter().map(line));
+    let event = json!({"event": "update", "package": package, "from": from, "version": to, "fixes": is_fix, "lines": lines});
+    output.result(&join(moves, "\n"), event);
 }

@@ -2,11 +2,11 @@
 
 use crate::args::Verify;
 use crate::output::summary::{abridge, impact_lines, totals};
-use crate::output::{Output, print_json};
+use crate::output::{Output, print_value, visible_line};
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::Reference;
 use cairn_core::store::Store;
-use cairn_core::text::visible_line;
+
 use cairn_core::tree::Name;
 use cairn_status::Impact;
 use cairn_trust::answer::{self, Answer};
@@ -46,7 +46,7 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
             check_bytes(&verifier, workspace.store()?, answer);
             if output.json {
                 explain(&verifier, answer);
-                print_json(&answer.json(gate));
+                print_value(&answer.json(gate));
             } else if !is_summary {
                 explain(&verifier, answer);
                 println!("{}", answer.text(gate));

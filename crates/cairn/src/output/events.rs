@@ -3,111 +3,86 @@
 //! Every object has `event`; the other members are those of the event. Members are
 //! only ever added, so a script may rely on those it knows.
 
+use super::{milliseconds, print_json};
 use cairn_build::diff::{Change, Difference};
-use cairn_build::progress::{Event, Step};
-use cairn_core::json::Value;
+use cairn_build::progress::{Event, Progress, Step};
+use serde_json::{Value, json};
 
 /// Prints to standard output.
-pub fn print(event: &Event) {
-    super::print_json(&value(event));
-}
+pub struct Events;
 
-/// Milliseconds, because cairn's JSON has no fractions.
-pub fn milliseconds(seconds: f64) -> Value {
-    Value::Number((seconds * 1000.0).round() as i64)
-}
-
-fn value(event: &Event) -> Value {
-    let named = |name: &str, rest: Vec<(&str, Value)>| {
-        Value::object(std::iter::once(("event", Value::from(name))).chain(rest))
-    };
-    match event {
-        Event::Planned { packages, estimates } => {
-            let seen = packages.iter().zip(estimates).map(|(package, estimate)| {
-                Value::object([
-                    ("package", Value::from(package.as_str())),
-                    ("last_ms", estimate.map_or(Value::Null, milliseconds)),
-                ])
-            });
-            named("planned", vec![("packages", Value::Array(seen.collect()))])
-        }
-        Event::PackageStarted { package } => {
-            named("package-started", vec![("package", package.as_str().into())])
-        }
-        Event::Waiting { package } => named("waiting", vec![("package", package.as_str().into())]),
-        Event::Warning { package, text } => {
-            named("warning", vec![("package", package.as_str().into()), ("text", text.as_str().into())])
-        }
-        Event::Fetch { package, location, bytes, total } => named(
-            "fetch",
-            vec![
-                ("package", package.as_str().into()),
-                ("location", location.as_str().into()),
-                ("bytes", Value::Number(*bytes as i64)),
-                ("total", total.map_or(Value::Null, |t| Value::Number(t as i64))),
-            ],
-        ),
-        Event::StepStarted(step) => named("step-started", members(step)),
-        Event::StepCached { step, seconds } => {
-            let mut all = members(step);
-            all.push(("ms", milliseconds(*seconds)));
-            named("step-cached", all)
-        }
-        Event::StepFinished { step, seconds } => {
-            let mut all = members(step);
-            all.push(("ms", milliseconds(*seconds)));
-            named("step-finished", all)
-        }
-        Event::Log { package, path } => named(
-            "log",
-            vec![("package", package.as_str().into()), ("path", path.to_string_lossy().into_owned().into())],
-        ),
-        Event::StageFinished { package, stage, seconds, steps } => named(
-            "stage-finished",
-            vec![
-                ("package", package.as_str().into()),
-                ("stage", stage.as_str().into()),
-                ("ms", milliseconds(*seconds)),
-                ("steps_ms", milliseconds(*steps)),
-            ],
-        ),
-        Event::PackageFinished { package, image, seconds, steps, cached } => named(
-            "package-finished",
-            vec![
-                ("package", package.as_str().into()),
-                ("image", image.to_string().into()),
-                ("ms", milliseconds(*seconds)),
-                ("steps_ms", milliseconds(*steps)),
-                ("cached", Value::Bool(*cached)),
-            ],
-        ),
-        Event::PackageFailed { package, .. } => {
-            named("package-failed", vec![("package", package.as_str().into())])
-        }
+impl Progress for Events {
+    fn event(&self, event: &Event) {
+        print_json(match event {
+            Event::Planned { packages, estimates } => {
+                let planned = |(package, last): (_, &Option<f64>)| json!({"package": package, "last_ms": last.map(milliseconds)});
+                json!({"event": "planned", "packages": Value::from_iter(packages.iter().zip(estimates).map(planned))})
+            }
+            Event::PackageStarted { package } => json!({"event": "package-started", "package": package}),
+            Event::PackageFailed { package, .. } => json!({"event": "package-failed", "package": package}),
+            Event::Waiting { package } => json!({"event": "waiting", "package": package}),
+            Event::Warning { package, text } => json!({"event": "warning", "package": package, "text": text}),
+            Event::Fetch { package, location, bytes, total } => {
+                // A server can claim any length, and cairn's JSON has only signed numbers.
+                let total = total.map(u64::cast_signed);
+                json!({"event": "fetch", "package": package, "location": location, "bytes": bytes, "total": total})
+            }
+            Event::StepStarted(step) => of_step("step-started", step),
+            Event::StepCached { step, seconds } => {
+                with(of_step("step-cached", step), json!({"ms": milliseconds(*seconds)}))
+            }
+            Event::StepFinished { step, seconds } => {
+                with(of_step("step-finished", step), json!({"ms": milliseconds(*seconds)}))
+            }
+            Event::Log { package, path } => {
+                json!({"event": "log", "package": package, "path": path.to_string_lossy()})
+            }
+            Event::StageFinished { package, stage, seconds, steps } => json!({
+                "event": "stage-finished",
+                "package": package,
+                "stage": stage,
+                "ms": milliseconds(*seconds),
+                "steps_ms": milliseconds(*steps),
+            }),
+            Event::PackageFinished { package, image, seconds, steps, cached } => json!({
+                "event": "package-finished",
+                "package": package,
+                "image": image,
+                "ms": milliseconds(*seconds),
+                "steps_ms": milliseconds(*steps),
+                "cached": cached,
+            }),
+        });
     }
+}
+
+/// An object with the members of another after its own.
+pub fn with(mut object: Value, more: Value) -> Value {
+    if let (Value::Object(members), Value::Object(more)) = (&mut object, more) {
+        members.extend(more);
+    }
+    object
 }
 
 /// What every object about a step has.
-pub fn members(step: &Step) -> Vec<(&'static str, Value)> {
-    vec![
-        ("package", step.package.as_str().into()),
-        ("stage", step.stage.as_str().into()),
-        ("step", Value::Number(step.index as i64)),
-        ("steps", Value::Number(step.total as i64)),
-        ("text", step.text.as_str().into()),
-    ]
+pub fn of_step(event: &str, Step { package, stage, index, total, text }: &Step) -> Value {
+    json!({"event": event, "package": package, "stage": stage, "step": index, "steps": total, "text": text})
 }
 
-/// One difference between two images.
-pub fn difference_json(difference: &Difference) -> Value {
-    let mut members = vec![("path", Value::from(difference.path.as_str()))];
-    if let Change::Content { part, offset, first, second, cause, .. } = &difference.change {
-        members.push(("part", part.as_str().into()));
-        members.push(("offset", Value::Number(*offset as i64)));
-        members.push(("first", first.escape_ascii().to_string().into()));
-        members.push(("second", second.escape_ascii().to_string().into()));
-        members.push(("cause", cause.word().into()));
-    }
-    members.push(("text", difference.to_string().into()));
-    Value::object(members)
+/// The differences between two images.
+pub fn differences(all: &[Difference]) -> Value {
+    all.iter()
+        .map(|difference| match &difference.change {
+            Change::Content { part, offset, first, second, cause, .. } => json!({
+                "path": difference.path,
+                "part": part,
+                "offset": offset,
+                "first": first.escape_ascii().to_string(),
+                "second": second.escape_ascii().to_string(),
+                "cause": cause.word(),
+                "text": difference.to_string(),
+            }),
+            _ => json!({"path": difference.path, "text": difference.to_string()}),
+        })
+        .collect()
 }

@@ -1,10 +1,11 @@
 //! The one writer of image files, for `export`, `pull -o` and `build -o`.
 
-use super::failure::printing;
+use super::printing;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::layout;
 use cairn_core::store::Store;
+use cairn_core::tree::Name;
 use std::error::Error;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -13,23 +14,18 @@ use std::path::Path;
 
 const BUFFER: usize = 1 << 20;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Compression {
-    None,
-    Gzip,
+/// Whether a file's name asks for gzip's frame. `None` if it does not say.
+pub fn is_gzip(path: &Path) -> Option<bool> {
+    match path.to_string_lossy().to_lowercase() {
+        name if name.ends_with(".tar") => Some(false),
+        name if name.ends_with("gz") => Some(true),
+        _ => None,
+    }
 }
 
-impl Compression {
-    /// What a file's name asks for, if anything.
-    pub fn named_by(path: &Path) -> Option<Compression> {
-        if path.extension().is_some_and(|extension| extension.eq_ignore_ascii_case("tar")) {
-            Some(Compression::None)
-        } else if path.to_string_lossy().ends_with("gz") {
-            Some(Compression::Gzip)
-        } else {
-            None
-        }
-    }
+/// What an image is called in a file, unless the user has named it.
+pub fn local_name(package: &Name, version: &str) -> String {
+    format!("{}{package}:{}", layout::LOCAL, layout::tag(version))
 }
 
 /// Whether this is `-`, or a link such as /dev/stdout. Nothing else may be printed there then.
@@ -51,11 +47,11 @@ pub fn write(
     images: &[(String, Digest)],
     tags: layout::Tags,
     path: &Path,
-    compression: Compression,
+    gzip: bool,
 ) -> Result<Option<u64>> {
-    write_with(path, |out| match compression {
-        Compression::None => layout::export_tar(store, images, tags, out),
-        Compression::Gzip => layout::export(store, images, tags, out),
+    write_with(path, |out| match gzip {
+        false => layout::export_tar(store, images, tags, out),
+        true => layout::export(store, images, tags, out),
     })
 }
 
@@ -108,7 +104,7 @@ mod tests {
 
     #[test]
     fn a_name_means_the_same_format_to_export_and_build() {
-        let (plain, gzip) = (Some(Compression::None), Some(Compression::Gzip));
+        let (plain, gzip) = (Some(false), Some(true));
         for (name, format) in [
             ("a.tar", plain),
             ("A.TAR", plain),
@@ -117,7 +113,7 @@ mod tests {
             ("a.oci", None),
             ("-", None),
         ] {
-            assert_eq!(Compression::named_by(Path::new(name)), format, "{name}");
+            assert_eq!(is_gzip(Path::new(name)), format, "{name}");
         }
     }
 

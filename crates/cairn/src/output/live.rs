@@ -7,16 +7,18 @@
 //!   1 of 9 packages · about 11 m 40 s left · Ctrl-C is safe, the next run continues
 //! ```
 
-use super::{duration, size, visible};
-use cairn_build::Progress;
-use cairn_build::progress::{Event, Step};
+use super::{MOVING, duration, size, visible};
+use cairn_build::progress::{Event, Progress, Step};
 use cairn_core::tree::Name;
 use cairn_workspace::estimate::{Estimator, Tasks};
+use console::{Term, measure_text_width, style, truncate_str};
+use indicatif::{ProgressBar, ProgressState, ProgressStyle};
 use std::collections::BTreeMap;
+use std::fmt::Write;
 use std::fs::File;
-use std::io::{Read as _, Seek as _, SeekFrom, Write as _};
+use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard};
+use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
 /// How often the times at the bottom move.
@@ -30,18 +32,16 @@ const OUTPUT_LINES: usize = 3;
 
 /// The view. Dropping it leaves the terminal clean.
 pub struct Live {
+    bar: ProgressBar,
+    estimator: Estimator,
     state: Arc<Mutex<State>>,
 }
 
+#[derive(Default)]
 struct State {
-    colours: bool,
-    estimator: Estimator,
     tasks: Tasks,
     running: BTreeMap<Name, Running>,
     done: usize,
-    /// How long each line of the moving part is that is on the screen now.
-    drawn: Vec<usize>,
-    over: bool,
 }
 
 struct Running {
@@ -51,249 +51,173 @@ struct Running {
 }
 
 impl Live {
-    pub fn new(colours: bool, estimator: Estimator) -> Live {
-        let state = Arc::new(Mutex::new(State {
-            colours,
-            estimator,
-            tasks: Tasks::default(),
-            running: BTreeMap::new(),
-            done: 0,
-            drawn: Vec::new(),
-            over: false,
-        }));
-        let ticking = state.clone();
-        std::thread::spawn(move || {
-            loop {
-                std::thread::sleep(TICK);
-                let mut state = lock(&ticking);
-                if state.over {
-                    return;
-                }
-                state.redraw(&[]);
-            }
-        });
-        Live { state }
-    }
-
-    /// Gives the terminal back; nothing is drawn from now on.
-    pub fn end(&self) {
-        let mut state = lock(&self.state);
-        if !state.over {
-            state.running.clear();
-            state.redraw(&[]);
-            state.over = true;
-        }
-    }
-}
-
-impl Drop for Live {
-    fn drop(&mut self) {
-        self.end();
+    pub fn new(estimator: Estimator) -> Live {
+        let state: Arc<Mutex<State>> = Arc::default();
+        let shown = state.clone();
+        let draw = move |_: &ProgressState, out: &mut dyn Write| {
+            let lines = shown.lock().expect("no panic while it is held").moving();
+            let _ = out.write_str(&lines.join("\n"));
+        };
+        let style = ProgressStyle::with_template("{view}").expect("a valid template").with_key("view", draw);
+        let bar = MOVING.add(ProgressBar::no_length().with_style(style));
+        bar.enable_steady_tick(TICK);
+        Live { bar, estimator, state }
     }
 }
 
 impl Progress for Live {
     fn event(&self, event: &Event) {
-        let mut state = lock(&self.state);
-        if !state.over {
-            let lines = state.take(event);
-            state.redraw(&lines);
+        // Drawing needs the state too, so that is unlocked first.
+        let lasting = self.state.lock().expect("no panic while it is held").take(event, &self.estimator);
+        match lasting {
+            Some(text) => self.bar.println(text),
+            None => self.bar.force_draw(),
         }
     }
 }
 
-fn step_line(step: &Step) -> String {
-    visible(format!("[{}/{} {}] {}", step.index, step.total, step.stage, step.text))
+/// `[12/31 gcc3]`
+pub fn position(Step { index, total, stage, .. }: &Step) -> String {
+    format!("[{index}/{total} {stage}]")
 }
 
-/// Columns and rows of the terminal.
-fn room() -> (usize, usize) {
-    let size = rustix::termios::tcgetwinsize(std::io::stderr());
-    size.map_or((80, 24), |size| (usize::from(size.ws_col.max(20)), usize::from(size.ws_row.max(4))))
-}
-
-/// What is done and for how long in one line of a terminal, the first shortened as far as
-/// the second needs: a line that wraps could not be removed.
-fn fit(doing: &str, times: &str, width: usize) -> String {
-    let room = (width - 1).saturating_sub(times.chars().count() + 2);
-    let line = if doing.chars().count() > room {
-        doing.chars().take(room.saturating_sub(1)).chain(['…']).collect()
-    } else {
-        doing.to_owned()
-    };
-    format!("{line}  {times}").trim_end().chars().take(width - 1).collect()
+/// What is done and for how long in one line of the terminal. The first is shortened as far as the second needs.
+fn fit(doing: &str, times: &str) -> String {
+    let room = usize::from(Term::stderr().size().1).saturating_sub(measure_text_width(times) + 3);
+    format!("{}  {times}", truncate_str(&visible(doing), room, "…"))
 }
 
 /// The last lines of a log that say something.
 fn last_lines(log: &Path, count: usize) -> Vec<String> {
-    let read = || -> std::io::Result<Vec<u8>> {
-        let mut file = File::open(log)?;
-        let length = file.metadata()?.len();
-        file.seek(SeekFrom::Start(length.saturating_sub(4096)))?;
-        let mut end = Vec::new();
-        file.take(4096).read_to_end(&mut end)?;
-        Ok(end)
-    };
+    let mut end = [0; 4096];
+    let read =
+        File::open(log).and_then(|file| file.read_at(&mut end, file.metadata()?.len().saturating_sub(4096)));
     // What cannot be read cannot be shown, and the build goes on.
-    let end = read().unwrap_or_default();
-    let text = String::from_utf8_lossy(&end);
-    let lines = text.split(['\n', '\r']).map(str::trim_end).filter(|line| !line.is_empty());
-    let mut lines: Vec<String> =
-        lines.rev().take(count).map(|line| visible(line).replace('\t', " ")).collect();
+    let text = String::from_utf8_lossy(&end[..read.unwrap_or(0)]).replace('\t', " ");
+    let lines = text.rsplit(['\n', '\r']).filter(|line| !line.trim().is_empty());
+    let mut lines = Vec::from_iter(lines.take(count).map(visible));
     lines.reverse();
     lines
 }
 
-/// A panic elsewhere must not take the view down with it.
-fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
-    state.lock().unwrap_or_else(|poisoned| poisoned.into_inner())
-}
-
 impl State {
-    /// Takes an event in; gives the lines that stay on the screen.
-    fn take(&mut self, event: &Event) -> Vec<String> {
+    /// Takes an event in; gives what stays on the screen.
+    fn take(&mut self, event: &Event, estimator: &Estimator) -> Option<String> {
         match event {
             Event::Planned { packages, estimates } => {
                 // Until now sources were fetched.
-                self.running.clear();
-                self.tasks = self.estimator.tasks(packages, estimates);
-                self.done = 0;
+                *self = State { tasks: estimator.tasks(packages, estimates), ..State::default() };
             }
-            Event::PackageStarted { package } => self.doing(package, "starting".to_owned()),
+            Event::PackageStarted { package } => self.doing(package, "starting"),
             Event::Waiting { package } => {
-                self.doing(package, "waiting for another build that is doing the same".to_owned());
+                self.doing(package, "waiting for another build that is doing the same")
             }
             Event::Warning { package, text } => {
-                return vec![format!("{} {package}: {}", self.paint("33", "Warning:"), visible(text))];
+                return Some(format!("{} {package}: {}", style("Warning:").yellow(), visible(text)));
             }
             Event::Fetch { package, location, bytes, total } => {
-                let name = visible(location.rsplit('/').next().unwrap_or(location));
-                let of = total.map_or(String::new(), |t| format!(" of {}", size(t)));
-                self.doing(package, format!("fetching {name}  {}{of}", size(*bytes)));
+                let of = total.map_or(String::new(), |total| format!(" of {}", size(total)));
+                let address = super::redact(location);
+                self.doing(
+                    package,
+                    &format!("fetching {}  {}{of}", address.rsplit('/').next()?, size(*bytes)),
+                );
             }
-            Event::StepStarted(step) => self.doing(&step.package, step_line(step)),
+            Event::StepStarted(step) => {
+                self.doing(&step.package, &format!("{} {}", position(step), step.text))
+            }
             Event::StepCached { step, seconds } => {
-                self.doing(&step.package, step_line(step));
+                self.doing(&step.package, &format!("{} {}", position(step), step.text));
                 // What is there already need not be waited for.
                 self.tasks.shorten(&step.package, *seconds);
             }
             Event::StepFinished { step, seconds } => {
-                if let Some(running) = self.running.get_mut(&step.package) {
-                    running.log = None;
-                }
+                self.running.get_mut(&step.package)?.log = None;
                 if *seconds >= LONG {
-                    let line = format!("  {} {}", step.package, step_line(step));
-                    return vec![self.paint("2", &fit(&line, &duration(*seconds), room().0))];
+                    let line = format!("  {} {} {}", step.package, position(step), step.text);
+                    return Some(style(fit(&line, &duration(*seconds))).dim().to_string());
                 }
             }
-            Event::Log { package, path } => {
-                if let Some(running) = self.running.get_mut(package) {
-                    running.log = Some(path.clone());
-                }
-            }
+            Event::Log { package, path } => self.running.get_mut(package)?.log = Some(path.clone()),
             Event::PackageFinished { package, image, seconds, steps, cached } => {
-                self.over(package);
+                self.end(package);
                 if !cached {
-                    let short: String = image.to_string().chars().take(15).collect();
-                    return vec![self.finished(&format!("{package}  {short}…"), *seconds, *steps)];
+                    return Some(finished(
+                        &format!("{package}  {:.15}…", image.to_string()),
+                        *seconds,
+                        *steps,
+                    ));
                 }
             }
             Event::StageFinished { package, stage, seconds, steps } => {
-                self.over(package);
-                return vec![self.finished(&format!("{package}:{stage}"), *seconds, *steps)];
+                self.end(package);
+                return Some(finished(&format!("{package}:{stage}"), *seconds, *steps));
             }
             Event::PackageFailed { package, reason } => {
-                self.over(package);
-                let mut lines = vec![format!("{} {package}", self.paint("31", "✗"))];
-                lines.extend(reason.iter().map(|reason| format!("  {}", visible(reason))));
-                return lines;
+                self.end(package);
+                let reason =
+                    reason.as_ref().map_or(String::new(), |reason| format!("\n  {}", visible(reason)));
+                return Some(format!("{} {package}{reason}", style("✗").red()));
             }
         }
-        Vec::new()
+        None
     }
 
     /// The package is no longer among those that run or wait.
-    fn over(&mut self, package: &Name) {
+    fn end(&mut self, package: &Name) {
         self.running.remove(package);
         self.tasks.end(package);
         self.done += 1;
     }
 
-    fn finished(&self, what: &str, seconds: f64, steps: f64) -> String {
-        let all = if steps > seconds + 1.0 {
-            format!(" (its steps took {})", duration(steps))
-        } else {
-            String::new()
-        };
-        format!("{} {what}  {}{all}", self.paint("32", "✓"), duration(seconds))
-    }
-
-    fn doing(&mut self, package: &Name, doing: String) {
+    fn doing(&mut self, package: &Name, doing: &str) {
         let now = Running { since: Instant::now(), doing: String::new(), log: None };
-        self.running.entry(package.clone()).or_insert(now).doing = doing;
+        self.running.entry(package.clone()).or_insert(now).doing = doing.to_owned();
     }
 
-    fn paint(&self, code: &str, text: &str) -> String {
-        if self.colours { format!("\x1b[{code}m{text}\x1b[0m") } else { text.to_owned() }
+    fn spent(&self, package: &Name) -> f64 {
+        self.running.get(package).map_or(0.0, |running| running.since.elapsed().as_secs_f64())
     }
 
-    fn redraw(&mut self, lasting: &[String]) {
-        let (width, height) = room();
-        // In a window that became narrower the terminal has wrapped them.
-        let rows: usize = self.drawn.iter().map(|length| length.div_ceil(width).max(1)).sum();
-        let mut screen = "\x1b[1A\x1b[2K".repeat(rows);
-        for line in lasting {
-            screen.push_str(line);
-            screen.push('\n');
-        }
-        let mut moving = self.moving(width);
-        moving.drain(..moving.len().saturating_sub(height - 1));
-        for (line, dim) in &moving {
-            screen.push_str(&if *dim { self.paint("2", line) } else { line.clone() });
-            screen.push('\n');
-        }
-        self.drawn = moving.iter().map(|(line, _)| line.chars().count()).collect();
-        // A terminal that has gone away is no reason to stop a build.
-        let _ = std::io::stderr().write_all(screen.as_bytes());
-    }
-
-    /// The lines at the bottom, and whether each is less important.
-    fn moving(&self, width: usize) -> Vec<(String, bool)> {
+    /// The lines at the bottom.
+    fn moving(&self) -> Vec<String> {
         let mut lines = Vec::new();
         let output = if self.running.len() == 1 { OUTPUT_LINES } else { 1 };
         for (name, running) in &self.running {
-            let spent = running.since.elapsed().as_secs_f64();
-            let about = match self.tasks.seconds(name) {
-                Some(last) if last > spent => format!(" of about {}", duration(last)),
-                _ => String::new(),
+            let spent = self.spent(name);
+            let times = match self.tasks.seconds(name) {
+                Some(last) if last > spent => format!("{} of about {}", duration(spent), duration(last)),
+                _ => duration(spent),
             };
-            let times = format!("{}{about}", duration(spent));
-            lines.push((fit(&format!("▸ {name}  {}", running.doing), &times, width), false));
+            lines.push(fit(&format!("▸ {name}  {}", running.doing), &times));
             let log = running.log.iter().flat_map(|log| last_lines(log, output));
-            lines.extend(log.map(|line| (fit(&format!("    {line}"), "", width), true)));
+            lines.extend(log.map(|line| style(fit(&format!("    {line}"), "")).dim().to_string()));
         }
         if !lines.is_empty() {
-            lines.push((fit(&self.summary(), "", width), false));
+            lines.push(fit(&self.summary(), ""));
         }
         lines
     }
 
     fn summary(&self) -> String {
-        let spent = |name: &Name| self.running.get(name).map_or(0.0, |r| r.since.elapsed().as_secs_f64());
-        let left = self.tasks.left(spent);
-        let mut parts = vec![format!("  {} of {} packages", self.done, self.tasks.count())];
-        match (self.tasks.is_overdue(spent), left > 0.0) {
-            (true, true) => parts.push(format!("slower than expected, over {} left", duration(left))),
-            (true, false) => parts.push("slower than expected".to_owned()),
-            (false, true) => parts.push(format!("about {} left", duration(left))),
+        let left = self.tasks.left(|name| self.spent(name));
+        let mut text = format!("  {} of {} packages", self.done, self.tasks.count());
+        match (self.tasks.is_overdue(|name| self.spent(name)), left > 0.0) {
+            (true, true) => text += &format!(" · slower than expected, over {} left", duration(left)),
+            (true, false) => text += " · slower than expected",
+            (false, true) => text += &format!(" · about {} left", duration(left)),
             (false, false) => {}
         }
         if self.tasks.unknown() > 0 {
-            parts.push(format!("{} never timed", self.tasks.unknown()));
+            text += &format!(" · {} never timed", self.tasks.unknown());
         }
-        parts.push("Ctrl-C is safe, the next run continues".to_owned());
-        parts.join(" · ")
+        text + " · Ctrl-C is safe, the next run continues"
     }
+}
+
+fn finished(what: &str, seconds: f64, steps: f64) -> String {
+    let line = format!("{} {what}  {}", style("✓").green(), duration(seconds));
+    if steps > seconds + 1.0 { format!("{line} (its steps took {})", duration(steps)) } else { line }
 }
 
 #[cfg(test)]
@@ -302,17 +226,12 @@ mod tests {
 
     #[test]
     fn a_line_never_wraps_and_its_time_is_always_seen() {
-        let table = [
-            ("▸ core/zlib  RUN make", "3 s", 40, "▸ core/zlib  RUN make  3 s"),
-            ("▸ core/zlib  RUN make -C somewhere", "1 m 12 s", 30, "▸ core/zlib  RUN m…  1 m 12 s"),
-            ("  3 of 9 packages", "", 40, "  3 of 9 packages"),
-            ("  3 of 9 packages, about 11 m 40 s left", "", 20, "  3 of 9 package…"),
-            ("▸ a", "1 h 00 m of about 2 h 00 m", 20, "…  1 h 00 m of abou"),
-        ];
-        for (doing, times, width, line) in table {
-            assert_eq!(fit(doing, times, width), line);
-            assert!(line.chars().count() < width);
+        let width = usize::from(Term::stderr().size().1);
+        for doing in ["RUN make ", "漢字"] {
+            let line = fit(&doing.repeat(width), "1 m 12 s");
+            assert!(line.ends_with("…  1 m 12 s") && measure_text_width(&line) < width, "{line}");
         }
+        assert_eq!(fit("\x1b[2J", "3 s"), "\\u{1b}[2J  3 s");
     }
 
     #[test]

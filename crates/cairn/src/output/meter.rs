@@ -1,85 +1,60 @@
 //! Progress through many sources: a line that is redrawn on a terminal, and printed now and then elsewhere.
 
-use super::{Output, duration, size};
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use super::{MOVING, Output, duration, size};
+use indicatif::{ProgressBar, ProgressStyle};
+use std::sync::Mutex;
 
 pub struct Meter {
     output: Output,
     verb: &'static str,
     total: usize,
-    started: Instant,
-    state: Mutex<State>,
+    bar: ProgressBar,
+    counts: Mutex<Counts>,
 }
 
 #[derive(Default)]
-struct State {
+struct Counts {
     done: usize,
     failed: usize,
     bytes: u64,
-    /// When the last line was shown, counted from the start.
-    shown: Duration,
-    on_screen: bool,
+    /// When the last line was printed, in seconds from the start.
+    printed: f64,
 }
 
 impl Meter {
     pub fn new(output: Output, verb: &'static str, total: usize) -> Meter {
-        Meter { output, verb, total, started: Instant::now(), state: Mutex::default() }
+        let style = ProgressStyle::with_template("{msg}").expect("a valid template");
+        let bar = MOVING.add(ProgressBar::no_length().with_style(style));
+        Meter { output, verb, total, bar, counts: Mutex::default() }
     }
 
-    /// Counts more finished sources and more bytes.
-    pub fn advance(&self, sources: usize, bytes: u64) {
-        let mut state = self.lock();
-        state.done += sources;
-        state.bytes += bytes;
-        let elapsed = self.started.elapsed();
-        // A long run must not flood a log.
-        let interval = if self.output.live { 0.2 } else { (elapsed.as_secs_f64() / 4.0).clamp(1.0, 30.0) };
-        if self.output.quiet || self.output.json || (elapsed - state.shown).as_secs_f64() < interval {
-            return;
+    /// Counts more sources that are done, more that have failed, and more bytes.
+    pub fn advance(&self, done: usize, failed: usize, bytes: u64) {
+        let mut counts = self.counts.lock().expect("no panic while it is held");
+        counts.done += done;
+        counts.failed += failed;
+        counts.bytes += bytes;
+        let elapsed = self.bar.elapsed().as_secs_f64();
+        if !self.output.quiet && !MOVING.is_hidden() {
+            self.bar.set_message(self.line(&counts, elapsed));
+        } else if elapsed - counts.printed >= (elapsed / 4.0).clamp(1.0, 30.0) {
+            // The pauses grow, so that a long run does not flood a log.
+            counts.printed = elapsed;
+            self.output.note(&self.line(&counts, elapsed));
         }
-        state.shown = elapsed;
-        let line = self.line(&state, elapsed);
-        state.on_screen = self.output.live;
-        if self.output.live { eprint!("\x1b[K{line}\r") } else { eprintln!("{line}") }
     }
 
-    /// Counts a source that could not be downloaded.
-    pub fn fail(&self) {
-        self.lock().failed += 1;
-        self.advance(0, 0);
-    }
-
-    fn line(&self, &State { done, failed, bytes, .. }: &State, elapsed: Duration) -> String {
+    fn line(&self, &Counts { done, failed, bytes, .. }: &Counts, elapsed: f64) -> String {
         let mut line = format!("{} {done} of {} sources, {}", self.verb, self.total, size(bytes));
         if failed > 0 {
             line += &format!(", {failed} failed");
         }
         let ended = done + failed;
         if (1..self.total).contains(&ended) {
-            let left = elapsed.as_secs_f64() * (self.total - ended) as f64 / ended as f64;
-            line += &format!(", about {} left", duration(left));
+            line +=
+                &format!(", about {} left", duration(elapsed * (self.total - ended) as f64 / ended as f64));
         }
         line
-    }
-
-    /// Clears the line while something else is printed.
-    pub fn suspend(&self, print: impl FnOnce()) {
-        let mut state = self.lock();
-        if std::mem::take(&mut state.on_screen) {
-            eprint!("\x1b[K");
-        }
-        print();
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
-impl Drop for Meter {
-    fn drop(&mut self) {
-        self.suspend(|| {});
     }
 }
 
@@ -89,10 +64,8 @@ mod tests {
 
     #[test]
     fn a_failed_download_is_not_counted_as_fetched() {
-        let meter =
-            Meter::new(Output { json: false, quiet: true, colours: false, live: false }, "Fetched", 3);
-        meter.advance(2, 10);
-        meter.fail();
-        assert_eq!(meter.line(&meter.lock(), Duration::ZERO), "Fetched 2 of 3 sources, 10 B, 1 failed");
+        let meter = Meter::new(Output::default(), "Fetched", 3);
+        let counts = Counts { done: 2, failed: 1, bytes: 10, printed: 0.0 };
+        assert_eq!(meter.line(&counts, 0.0), "Fetched 2 of 3 sources, 10 B, 1 failed");
     }
 }

@@ -1,15 +1,12 @@
-//! Questions at a terminal, and what is shown of a root document or a change before it is signed.
+//! Questions at a terminal, and what is shown of a root document  before it is signed.
 
-use super::{Output, count};
+use super::Output;
 use crate::args::Consent;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_publish::advice::Advice;
-use cairn_review::Review;
 use cairn_review::history::earlier;
 use cairn_sign::policy::{Proposal, SeenRoot};
-use cairn_sign::reviews::Unseen;
 use cairn_trust::statement::Root;
-use cairn_workspace::Workspace;
 use serde_json::json;
 use std::io::{self, IsTerminal};
 use std::path::Path;
@@ -67,26 +64,6 @@ pub fn confirm_root<'a>(
     })
 }
 
-/// Shows the changes, even with `--quiet`, and asks for consent to them.
-pub fn confirm_changes(workspace: &Workspace, changes: &[Unseen<'_>], consent: Consent) -> Result<()> {
-    let (fetch, other) = (workspace.sources(true)?, workspace.on(workspace.platform().other()));
-    let write = |text: &str| eprint!("{text}");
-    let out = Review { searches_large_sources: false, ..workspace.review(&fetch, &write)? };
-    for Unseen { change, omitted_parts } in changes {
-        if let Some(parts) = omitted_parts {
-            let parts = count(*parts, "part");
-            out.line(&format!("{}: cairn review marked {parts} \"not shown\"", change.title()));
-            continue;
-        }
-        let side = if change.platform() == workspace.platform() { workspace } else { &other };
-        if let Err(why) = side.show_change(&out, change) {
-            out.omit(&format!("the rest of {}: {}", change.title(), why.what));
-            out.line(&format!("To see it: cairn {}review {}", side.scope().platform_option(), change.name()));
-        }
-    }
-    consent.agree("Your signature covers all of the above. Sign?", Failure::failed("nothing was signed"))
-}
-
 /// Warns that a step would lock out users, and fails unless the user goes ahead.
 pub fn confirm_lockout(why: &str, consent: Consent, output: Output) -> Result<()> {
     output.warn(&format!("{why}; cairn status says what is missing"));
@@ -106,10 +83,6 @@ pub fn confirm_advice(advice: &Advice, consent: Consent) -> Result<()> {
         consent.agree("Publish them?", declined)?;
     }
     advice.remember()
-}
-
-pub fn show_changes(tree: &Path, proposal: &Proposal, root: &Root) {
-    eprintln!("{}", proposal.changes(root, &|path, hash| earlier(tree, path, hash)).join("\n"));
 }
 
 /// The result of a command that has written a root document.

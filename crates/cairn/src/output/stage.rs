@@ -1,65 +1,54 @@
 //! The steps of a build and their times: for `cairn build NAME:STAGE` and `cairn log --times`.
 
-use super::{Output, duration, members, milliseconds, print_json, visible};
+use super::events::{of_step, with};
+use super::{Output, duration, milliseconds, print_json, visible};
 use cairn_build::{Part, StepTime};
-use cairn_core::json::Value;
+use serde_json::{Value, json};
 
-pub fn show_built(part: &Part, output: Output) {
-    if output.json {
-        print_json(&whole("stage-built", part));
-    } else {
-        let cached = part.steps.iter().filter(|step| step.cached).count();
-        let (steps, label) = (part.steps.len(), format!("{}:{}", part.name, part.stage));
-        println!("{label} is built: {steps} steps, {cached} of them done before; nothing compared");
-    }
+pub fn show_built(part @ Part { name, stage, steps, .. }: &Part, output: Output) {
+    let cached = steps.iter().filter(|step| step.cached).count();
+    let text = format!(
+        "{name}:{stage} is built: {} steps, {cached} of them done before; nothing compared",
+        steps.len()
+    );
+    output.result(&text, whole("stage-built", part));
 }
 
 pub fn show_times(part: &Part, output: Output) {
     if output.json {
-        part.steps.iter().for_each(|step| print_json(&one(step)));
-        print_json(&whole("times", part));
-    } else {
-        print!("{}", visible(table(part)));
+        for StepTime { step, place, seconds, cpu_seconds, .. } in &part.steps {
+            let times = json!({"place": place, "ms": seconds.map(milliseconds), "cpu_ms": cpu_seconds.map(milliseconds)});
+            print_json(with(of_step("time", step), times));
+        }
     }
-}
-
-fn one(time: &StepTime) -> Value {
-    let ms = time.seconds.map_or(Value::Null, milliseconds);
-    let cpu_ms = time.cpu_seconds.map_or(Value::Null, milliseconds);
-    let rest = [("place", Value::from(time.place.as_str())), ("ms", ms), ("cpu_ms", cpu_ms)];
-    Value::object([("event", Value::from("time"))].into_iter().chain(members(&time.step)).chain(rest))
+    output.result(&visible(table(&part.steps)), whole("times", part));
 }
 
 fn whole(event: &str, part: &Part) -> Value {
-    let number = |count: usize| Value::Number(count as i64);
-    Value::object([
-        ("event", Value::from(event)),
-        ("package", part.name.as_str().into()),
-        ("stage", part.stage.as_str().into()),
-        ("steps", number(part.steps.len())),
-        ("cached", number(part.steps.iter().filter(|step| step.cached).count())),
-        ("missing", number(part.steps.iter().filter(|step| !step.has_run()).count())),
-        ("steps_ms", milliseconds(part.sum())),
-    ])
+    json!({
+        "event": event,
+        "package": part.name,
+        "stage": part.stage,
+        "steps": part.steps.len(),
+        "cached": part.steps.iter().filter(|step| step.cached).count(),
+        "missing": part.steps.iter().filter(|step| !step.has_run()).count(),
+        "steps_ms": milliseconds(part.sum()),
+    })
 }
 
 /// Stage by stage, each with its sum in front of its steps.
-fn table(part: &Part) -> String {
-    let mut text = String::new();
-    let column = |seconds: Option<f64>| seconds.map_or("-".to_owned(), duration);
-    for steps in part.steps.chunk_by(|a, b| a.step.stage == b.step.stage) {
-        let sum = steps.iter().filter_map(|step| step.seconds).reduce(|a, b| a + b);
-        text += &format!("{:>9}  {}\n", column(sum), steps[0].step.stage);
-        for time in steps {
-            text += &format!("{:>9}    {}\n", column(time.seconds), time.step.text);
-        }
+fn table(all: &[StepTime]) -> String {
+    let sum = |steps: &[StepTime]| steps.iter().filter_map(|step| step.seconds).reduce(|a, b| a + b);
+    let row =
+        |seconds: Option<f64>, text: &str| format!("{:>9}  {text}", seconds.map_or("-".to_owned(), duration));
+    let mut rows = Vec::new();
+    for steps in all.chunk_by(|a, b| a.step.stage == b.step.stage) {
+        rows.push(row(sum(steps), &steps[0].step.stage));
+        rows.extend(steps.iter().map(|time| row(time.seconds, &format!("  {}", time.step.text))));
     }
-    let ran = part.steps.iter().filter(|step| step.has_run()).count();
-    text + &format!(
-        "{:>9}  in all: {ran} of {} steps\n",
-        column(part.steps.iter().filter_map(|step| step.seconds).reduce(|a, b| a + b)),
-        part.steps.len()
-    )
+    let ran = all.iter().filter(|step| step.has_run()).count();
+    rows.push(row(sum(all), &format!("in all: {ran} of {} steps", all.len())));
+    rows.join("\n")
 }
 
 #[cfg(test)]
@@ -85,13 +74,13 @@ mod tests {
         ];
         let part = Part { name: package.clone(), stage: "package".to_owned(), steps, seconds: 0.0 };
         assert_eq!(
-            table(&part),
+            table(&part.steps),
             "    0.0 s  base\n    0.0 s    COPY --from=core/gcc . /\n 1 m 15 s  build\n\
              \x20   2.5 s    RUN configure\n 1 m 12 s    RUN make\n        -  package\n\
-             \x20       -    COPY --from=build /out /\n 1 m 15 s  in all: 3 of 4 steps\n"
+             \x20       -    COPY --from=build /out /\n 1 m 15 s  in all: 3 of 4 steps"
         );
         assert_eq!(
-            whole("times", &part).compact(),
+            whole("times", &part).to_string(),
             r#"{"event":"times","package":"core/zlib","stage":"package","steps":4,"cached":3,"missing":1,"steps_ms":74500}"#
         );
     }

@@ -1,6 +1,6 @@
 //! A whole tree in a few lines, for `status` and `verify`.
 
-use super::{count, duration};
+use super::{count, duration, join};
 use cairn_status::Impact;
 use cairn_status::impact::Use;
 use cairn_trust::verdict::Status;
@@ -42,8 +42,8 @@ pub fn impact_json(impact: &Impact) -> Value {
 }
 
 /// `a, b and 3 more`
-pub fn abridge(names: &[impl ToString], most: usize) -> String {
-    let shown = names.iter().take(most).map(ToString::to_string).collect::<Vec<_>>().join(", ");
+pub fn abridge(names: &[impl std::fmt::Display], most: usize) -> String {
+    let shown = join(names.iter().take(most), ", ");
     if names.len() > most { format!("{shown} and {} more", names.len() - most) } else { shown }
 }
 
@@ -56,7 +56,6 @@ pub fn tally(verdicts: impl Iterator<Item = Status>) -> BTreeMap<Status, usize> 
 /// `193 images: 5 trusted, 188 unvouched`
 pub fn totals(verdicts: impl Iterator<Item = Status>) -> String {
     let numbers = tally(verdicts);
-    let parts: Vec<String> =
-        numbers.iter().map(|(status, number)| format!("{number} {}", status.name())).collect();
-    format!("{}: {}", count(numbers.values().sum(), "image"), parts.join(", "))
+    let parts = numbers.iter().map(|(status, number)| format!("{number} {}", status.name()));
+    format!("{}: {}", count(numbers.values().sum(), "image"), join(parts, ", "))
 }

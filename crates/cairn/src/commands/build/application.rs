@@ -1,7 +1,7 @@
 //! `cairn build` for a whole application, with Docker's options for the result.
 
 use crate::args::Build;
-use crate::output::image_file::{self, Compression, is_stdout};
+use crate::output::image_file::{self, is_stdout};
 use crate::output::{Output, print_json};
 use cairn_app::output::{Destination, Format, date_directory, new_paths, write_archive, write_directory};
 use cairn_app::{date, unused};
@@ -11,12 +11,8 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
 use cairn_workspace::Workspace;
 
-pub fn build(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
-    build_dated(workspace, args, output, args.update)
-}
-
 /// `may_redate` lets it record a new date and begin again.
-fn build_dated(workspace: &Workspace, args: &Build, output: Output, may_redate: bool) -> Result<()> {
+pub fn build(workspace: &Workspace, args: &Build, output: Output, may_redate: bool) -> Result<()> {
     let destinations: Vec<_> =
         args.outputs.output.iter().map(|text| Destination::parse(text)).collect::<Result<_>>()?;
     for name in args.outputs.tag.iter().chain(destinations.iter().flat_map(|to| &to.name)) {
@@ -32,7 +28,7 @@ fn build_dated(workspace: &Workspace, args: &Build, output: Output, may_redate: 
         unused::check(package, workspace.settings()?)?;
     }
     if may_redate && workspace.settings()?.date.is_none() {
-        return build_dated(&workspace.with_new_date()?, args, output, false);
+        return build(&workspace.with_new_date()?, args, output, false);
     }
     let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
@@ -46,7 +42,7 @@ fn build_dated(workspace: &Workspace, args: &Build, output: Output, may_redate: 
     let built = &attempt.built[0];
     workspace.refuse_private_data(&built.record.image)?;
     if may_redate && workspace.is_new_release(&targets[0], built.record.image)? {
-        return build_dated(&workspace.with_new_date()?, args, output, false);
+        return build(&workspace.with_new_date()?, args, output, false);
     }
     if args.update {
         workspace.warn_of_untracked_files();
@@ -58,7 +54,7 @@ fn build_dated(workspace: &Workspace, args: &Build, output: Output, may_redate: 
     }
     if output.json {
         let is_recorded = engine.digests.lock().is_ok_and(|digests| digests.get(&targets[0]).is_some());
-        print_json(&super::result(built, is_recorded));
+        print_json(super::result(built, is_recorded));
     } else if !to_pipe {
         println!("{} {}", built.record.image, built.record.name);
     }
@@ -73,10 +69,7 @@ fn write(workspace: &Workspace, record: &BuildRecord, tags: &[String], to: &Dest
     let mut names: Vec<_> = tags.iter().chain(&to.name).map(|name| (name.clone(), record.image)).collect();
     let tags = if names.is_empty() { layout::Tags::WithAliases } else { layout::Tags::Exact };
     if names.is_empty() {
-        names.push((
-            format!("{}{}:{}", layout::LOCAL, record.name, layout::tag(&record.version)),
-            record.image,
-        ));
+        names.push((image_file::local_name(&record.name, &record.version), record.image));
     }
     let writing = format!("write {}", to.path.display());
     let image = layout::image(store, &record.image).map_err(doing("read the image"))?;
@@ -84,8 +77,8 @@ fn write(workspace: &Workspace, record: &BuildRecord, tags: &[String], to: &Dest
     let date = workspace.tree()?.packages[&record.name].date();
     match to.format {
         Format::Image => {
-            let compression = Compression::named_by(&to.path).unwrap_or(Compression::None);
-            image_file::write(store, &names, tags, &to.path, compression).map(drop)
+            image_file::write(store, &names, tags, &to.path, image_file::is_gzip(&to.path) == Some(true))
+                .map(drop)
         }
         Format::Layout => layout::directory(store, &names, &to.path).map_err(doing(&writing)),
         Format::Directory => {

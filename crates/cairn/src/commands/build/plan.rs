@@ -1,22 +1,15 @@
 //! `cairn build --dry-run`: what would be built, and what that takes.
 
 use crate::args::EngineArgs;
-use crate::output::{Output, count, duration, milliseconds, print_json, visible};
+use crate::output::{Output, count, duration, milliseconds, visible};
 use cairn_build::Engine;
 use cairn_build::emulator::TWINS;
 use cairn_core::failure::Result;
-use cairn_core::json::Value;
+
 use cairn_core::tree::Name;
 use cairn_workspace::estimate::Tasks;
 use cairn_workspace::{BuildOptions, Workspace, missing_cross_inputs};
-
-/// The packages of one tree that are to be built.
-struct Part {
-    tasks: Tasks,
-    /// What they need of the machine, and whether it has that.
-    needs: Option<String>,
-    obstacle: Option<String>,
-}
+use serde_json::json;
 
 pub fn show(
     workspace: &Workspace,
@@ -40,21 +33,17 @@ pub fn show(
     }
     parts.push(list(workspace, engine, targets, args.twins, output)?);
     output.note(&total(&parts));
-    for Part { needs, obstacle, .. } in &parts {
-        needs.iter().for_each(|needs| output.note(&format!("That needs {needs}")));
-        obstacle.iter().for_each(|obstacle| output.warn(obstacle));
-    }
     Ok(())
 }
 
-/// Prints a line for each package that is not finished.
+/// Prints a line for each package of one tree that is not finished, and what they need of the machine.
 fn list(
     workspace: &Workspace,
     engine: &Engine,
     targets: &[Name],
     twins: bool,
     output: Output,
-) -> Result<Part> {
+) -> Result<Tasks> {
     let (names, tasks) = workspace.unfinished(engine, targets, twins)?;
     for (name, _) in missing_cross_inputs(engine, &names) {
         output.note(&format!("First it needs the amd64 image of {name}"));
@@ -64,30 +53,26 @@ fn list(
     }
     for name in &names {
         let seconds = tasks.seconds(name);
-        if output.json {
-            print_json(&Value::object([
-                ("event", Value::from("would-build")),
-                ("package", name.as_str().into()),
-                ("about_ms", seconds.map_or(Value::Null, milliseconds)),
-            ]));
-        } else {
-            println!("{name}{}", seconds.map_or(String::new(), |s| format!("  about {}", duration(s))));
-        }
+        let text = seconds.map_or(name.to_string(), |seconds| format!("{name}  about {}", duration(seconds)));
+        output.result(
+            &text,
+            json!({"event": "would-build", "package": name, "about_ms": seconds.map(milliseconds)}),
+        );
     }
-    if names.is_empty() || workspace.application().is_some() {
-        return Ok(Part { tasks, needs: None, obstacle: None });
+    if !names.is_empty() && workspace.application().is_none() {
+        let (needs, room) = (workspace.needs(engine, &names), workspace.room());
+        output.note(&format!("That needs {}", needs.describe(room)));
+        needs.obstacle(room).inspect(|obstacle| output.warn(&obstacle.line()));
     }
-    let (needs, room) = (workspace.needs(engine, &names), workspace.room());
-    let obstacle = needs.obstacle(room).map(|failure| failure.line());
-    Ok(Part { tasks, needs: Some(needs.describe(room)), obstacle })
+    Ok(tasks)
 }
 
 /// The parts are built one after the other.
-fn total(parts: &[Part]) -> String {
-    let tasks = || parts.iter().map(|part| &part.tasks);
+fn total(parts: &[Tasks]) -> String {
     let (number, unknown): (usize, usize) =
-        (tasks().map(Tasks::count).sum(), tasks().map(Tasks::unknown).sum());
-    let (packages, time) = (count(number, "package"), duration(tasks().map(|all| all.left(|_| 0.0)).sum()));
+        (parts.iter().map(Tasks::count).sum(), parts.iter().map(Tasks::unknown).sum());
+    let (packages, time) =
+        (count(number, "package"), duration(parts.iter().map(|all| all.left(|_| 0.0)).sum()));
     match (number, unknown) {
         (0, _) => "nothing to build: all of it is there".to_owned(),
         (_, 0) => format!("{packages} to build, about {time} in all"),
