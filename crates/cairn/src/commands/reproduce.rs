@@ -215,7 +215,8 @@ fn explain(workspace: &Workspace, engine: &Engine, result: &Reproduced, output: 
         }
         return;
     }
-    match engine.recorded(&first.name) {
+    // The engine has forgotten the digests that differ.
+    match workspace.digests().ok().and_then(|digests| digests.get(&first.name)).map(|entry| entry.image) {
         Some(image) if image == first.image => eprintln!("The first image is the recorded one."),
         Some(image) if image == result.second => {
             let rebuild = workspace.scope().render(&Hint::Command(format!("build --rebuild {}", first.name)));
