@@ -51,6 +51,7 @@ pub fn why(workspace: &Workspace, args: &Why, output: Output) -> Result<()> {
     Err(match chain(&needed, &by)? {
         Some(chain) => {
             Failure::failed(format!("{by} does not need {needed}, but {}", join(&chain, " needs ")))
+                .suggest(format!("why {by} {needed}"))
         }
         None => Failure::failed(format!("{by} does not need {needed}, nor the other way round"))
             .suggest(format!("graph {by}")),
