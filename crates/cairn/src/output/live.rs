@@ -16,6 +16,7 @@ use indicatif::{ProgressBar, ProgressState, ProgressStyle};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs::File;
+use std::io::IsTerminal;
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex};
@@ -70,8 +71,10 @@ impl Progress for Live {
         // Drawing needs the state too, so that is unlocked first.
         let lasting = self.state.lock().expect("no panic while it is held").take(event, &self.estimator);
         match lasting {
-            Some(text) => self.bar.println(text),
-            None => self.bar.force_draw(),
+            // The bar's own println ends a line with blanks instead of a line feed, which spoils a copy of the screen.
+            Some(text) if std::io::stderr().is_terminal() => MOVING.suspend(|| eprintln!("{text}")),
+            // A terminal that has gone away is no reason to stop a build.
+            _ => self.bar.force_draw(),
         }
     }
 }
