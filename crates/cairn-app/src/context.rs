@@ -5,6 +5,7 @@ mod outputs;
 use std::collections::BTreeSet;
 use std::path::Path;
 
+use cairn_core::text::lossy;
 use cairn_core::tree::Package;
 use cairn_fetch::git::Git;
 
@@ -44,7 +45,7 @@ pub fn untracked_warning(package: &Package) -> Option<String> {
 /// The files below `dir` that git tracks, and their directories. `None` outside a repository.
 pub(crate) fn tracked(dir: &Path) -> Option<BTreeSet<String>> {
     let listing = Git::Clone(dir).run(&["ls-files", "-z", "--recurse-submodules"]).ok()?;
-    Some(String::from_utf8_lossy(&listing).split('\0').flat_map(prefixes).map(str::to_owned).collect())
+    Some(lossy(&listing).split('\0').flat_map(prefixes).map(str::to_owned).collect())
 }
 
 /// A directory in which git tracks nothing is named instead of its files.

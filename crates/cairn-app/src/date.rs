@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 
 use cairn_client::settings::Settings;
 use cairn_core::containerfile::Recipe;
@@ -47,6 +47,6 @@ pub(crate) fn choose(
 /// The date for a new release. It is always later than the last, because caches compare the times of files.
 /// Otherwise it is the start of today, so that the files of a fresh checkout are not older, which Docker would keep.
 pub fn after(last: Option<u32>) -> u32 {
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_secs() as u32;
+    let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_secs() as u32;
     (now - now % DAY).max(last.unwrap_or(DEFAULT).saturating_add(1))
 }

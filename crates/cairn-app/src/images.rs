@@ -33,7 +33,7 @@ use cairn_trust::pins;
 pub use directory::import_directory;
 pub use layout::import_layout;
 
-type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error>>;
+type Attempt<T> = Result<T, Box<dyn std::error::Error>>;
 
 /// The image that a pin stands for, from the store if it is there.
 pub fn fetch(from: &Publishers<'_>, name: &str, pin: Digest) -> Result<Image> {
@@ -82,7 +82,7 @@ pub fn fetch_permitted(from: &Publishers<'_>, permit: &Permit<'_, pins::Pin>) ->
 }
 
 /// The digest that a registry has under the tag in `name` now.
-pub fn resolve_tag(name: &str) -> std::result::Result<Digest, String> {
+pub fn resolve_tag(name: &str) -> Result<Digest, String> {
     let tag = split_tag(name).1.unwrap_or("latest");
     let place = registry(name).unwrap_or_default();
     Ok(Digest::of(&RegistryClient::at(&place).ok_or("no registry has it")?.manifest(tag)?))
@@ -96,7 +96,7 @@ fn from_place(from: &Publishers<'_>, place: &str, pin: Digest) -> Attempt<()> {
     match registry {
         Some(registry) => {
             download(store, &registry, &digest, &parts)?;
-            import(from, pin, &manifest, &parts, &store.home().join("blobs/sha256"))
+            import(from, pin, &manifest, &parts, &store.blobs())
         }
         None if !is_url(place) => {
             import(from, pin, &manifest, &parts, &Path::new(place).join("blobs/sha256"))
@@ -118,9 +118,9 @@ fn download(store: &Store, registry: &RegistryClient<'_>, manifest: &Digest, par
         .partition(|part| store.copy_blob(&part.digest, io::sink()).is_ok());
     let keep = |blobs: &Path| -> Attempt<()> {
         for part in &missing {
-            let mut writer = store.blob_writer()?;
-            io::copy(&mut File::open(blobs.join(part.digest.hex()))?.take(part.size), &mut writer)?;
-            writer.commit(Some(part.digest))?;
+            store
+                .blob_writer()?
+                .fill(File::open(blobs.join(part.digest.hex()))?.take(part.size), Some(part.digest))?;
         }
         Ok(())
     };
@@ -207,7 +207,11 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
             // The limit stops a small layer from unpacking into a full disk.
             file = checked_copy(store, packing.unpack(compressed), diff_id, Builder::MAX_BYTES)?;
         }
-        layers.push(if is_application { keep(store, file)? } else { canonical(from, &mut builder, file)? });
+        layers.push(if is_application {
+            store.blob_writer()?.fill(file, None)?
+        } else {
+            canonical(from, &mut builder, file)?
+        });
     }
     // An image that is canonical already keeps its digest. Any other is stored converted, and found by its pin.
     if layers == parts.layers && image::read(manifest, &document).is_ok() {
@@ -223,13 +227,6 @@ fn has_date(manifest: &[u8]) -> bool {
         Some(last.get("annotations")?.get("buildkit/rewritten-timestamp")?.as_str()? != "0")
     };
     Value::parse(manifest).ok().and_then(date) == Some(true)
-}
-
-fn keep(store: &Store, mut tar: File) -> Attempt<Layer> {
-    let mut writer = store.blob_writer()?;
-    io::copy(&mut tar, &mut writer)?;
-    let (digest, size) = writer.commit(None)?;
-    Ok(Layer { digest, size })
 }
 
 /// A private copy, so that the bytes that were hashed are the bytes that are used.
@@ -251,7 +248,7 @@ fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) ->
     let is_canonical = entries.all(|(number, entry)| entry.is_ok() && number < Builder::MAX_FILES);
     tar.rewind()?;
     if is_canonical {
-        return keep(from.store, tar);
+        return Ok(from.store.blob_writer()?.fill(tar, None)?);
     }
     let mut reader = Reader::foreign(BufReader::new(tar));
     while let Some(entry) = reader.next_entry()? {

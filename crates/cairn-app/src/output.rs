@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, UNIX_EPOCH};
 
 use cairn_build::contents::Contents;
+use cairn_core::disk::set_mode;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::tar::{Entry, Kind, Writer};
 
@@ -128,8 +129,7 @@ fn write_entry(contents: &Contents<'_>, entry: &Entry, path: &Path) -> io::Resul
         Err(_) => {}
     }
     match &entry.kind {
-        Kind::Dir => fs::create_dir(path)
-            .and_then(|()| fs::set_permissions(path, Permissions::from_mode(entry.mode & 0o1777 | 0o700))),
+        Kind::Dir => fs::create_dir(path).and_then(|()| set_mode(path, entry.mode & 0o1777 | 0o700)),
         Kind::Symlink { target } => symlink(OsStr::from_bytes(target), path),
         Kind::File { .. } => {
             let mut file = File::create_new(path)?;

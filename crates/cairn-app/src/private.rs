@@ -19,6 +19,7 @@ use cairn_core::image::Image;
 use cairn_core::layout;
 use cairn_core::store::Store;
 use cairn_core::tar::{Reader, Strictness};
+use cairn_core::text::lossy;
 use cairn_core::text::{quote, visible_line};
 use cairn_core::tree::application::{literal_pattern, named_context};
 use cairn_core::tree::{Package, StatCache};
@@ -122,14 +123,12 @@ impl<'a> Findings<'a> {
 
     /// A later command finds the image finished, and may not be given the secret.
     fn remember_secrets(&mut self, store: &Store, manifest: &Digest) -> Result<()> {
-        let mut key = Key::new("secrets in an image 1");
-        key.bytes(manifest.as_bytes());
-        let key = key.finish();
+        let key = Key::of("secrets in an image 1", manifest);
         let known = store.get_step(&key).map_err(doing("read the store"))?.unwrap_or_default();
         let copied = self.files.iter().filter(|file| file.reason == Reason::Secret);
         let lines: Vec<_> = self.secrets.iter().cloned().chain(copied.map(|file| file.cause())).collect();
         if lines.is_empty() {
-            self.secrets.extend(String::from_utf8_lossy(&known).lines().map(str::to_owned));
+            self.secrets.extend(lossy(&known).lines().map(str::to_owned));
             return Ok(());
         }
         store.put_step(&key, lines.join("\n").as_bytes()).map_err(doing("write to the store"))
@@ -166,7 +165,7 @@ fn scan<'a>(mut file: impl Read, secrets: &[(&'a str, &[u8])]) -> io::Result<(Di
         if file.by_ref().take(1 << 20).read_to_end(&mut window)? == 0 {
             return Ok((hasher.finish().0, found));
         }
-        io::Write::write_all(&mut hasher, &window[kept..])?;
+        hasher.update(&window[kept..]);
         for (id, value) in secrets {
             let value = value.trim_ascii();
             if window.trim_ascii() == value

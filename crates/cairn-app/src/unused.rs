@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use cairn_client::settings::Settings;
+use cairn_core::disk::entries;
+use cairn_core::disk::file_name;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text::visible_line;
 use cairn_core::tree::Package;
@@ -47,12 +49,10 @@ pub fn check(package: &Package, settings: &Settings) -> Result<()> {
 
 /// The texts of the files that `-f` can select with the same settings.
 fn other_dockerfiles(package: &Package) -> impl Iterator<Item = String> {
-    let files = fs::read_dir(&package.dir).into_iter().flatten().flatten().filter(|file| {
-        let name = file.file_name().to_string_lossy().to_lowercase();
-        (name.contains("dockerfile") || name.contains("containerfile")) && file.path().is_file()
+    let files = entries(&package.dir).into_iter().filter(|file| {
+        let name = file_name(file).to_lowercase();
+        (name.contains("dockerfile") || name.contains("containerfile")) && file.is_file()
     });
     let own = fs::canonicalize(&package.recipe.path).ok();
-    files
-        .filter(move |file| file.path().canonicalize().ok() != own)
-        .flat_map(|file| fs::read_to_string(file.path()))
+    files.filter(move |file| file.canonicalize().ok() != own).flat_map(fs::read_to_string)
 }

@@ -1,13 +1,13 @@
 //! The files of an image as a container sees them, read straight from its layers.
 
-use std::fs;
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io::{self, Read};
 
 use cairn_core::image::Image;
 use cairn_core::store::Store;
 use cairn_core::tar::{self, Entry, Kind};
 
 use crate::diff::{self, File, Files, Side};
+use crate::view::follow_links;
 
 /// Every layer was checked against its digest when this was made.
 pub struct Contents<'a> {
@@ -18,7 +18,7 @@ pub struct Contents<'a> {
 impl<'a> Contents<'a> {
     /// Hard links appear as copies.
     pub fn read(store: &'a Store, image: &Image) -> Result<Contents<'a>, diff::Error> {
-        let side = Side { image, blobs: &store.home().join("blobs/sha256") };
+        let side = Side { image, blobs: &store.blobs() };
         Ok(Contents { store, files: diff::read_files(side, true)? })
     }
 
@@ -55,30 +55,12 @@ impl<'a> Contents<'a> {
 
     /// The content of one of the entries.
     pub fn open(&self, entry: &Entry) -> io::Result<impl Read + use<>> {
-        let file = &self.files[&entry.path];
-        let mut layer = fs::File::open(self.store.blob_path(&file.layer))?;
-        layer.seek(SeekFrom::Start(file.offset))?;
-        Ok(layer.take(entry.size()))
+        self.files[&entry.path].open(&self.store.blobs())
     }
 
     /// What a path leads to, with links followed inside the image.
     pub fn resolve(&self, path: &[u8]) -> Option<&Entry> {
-        let mut pending: Vec<&[u8]> = path.rsplit(|byte| *byte == b'/').collect();
-        let (mut reached, mut links) = (Vec::new(), 0..40);
-        while let Some(name) = pending.pop() {
-            match name {
-                b"" | b"." => {}
-                b".." => drop(reached.pop()),
-                _ => {
-                    reached.push(name);
-                    if let Kind::Symlink { target } = &self.files.get(&reached.join(&b'/'))?.entry.kind {
-                        links.next()?;
-                        reached.truncate(if target.starts_with(b"/") { 0 } else { reached.len() - 1 });
-                        pending.extend(target.rsplit(|byte| *byte == b'/'));
-                    }
-                }
-            }
-        }
-        self.files.get(&reached.join(&b'/')).map(|file| &file.entry)
+        let entry = |path: &[u8]| Some(&self.files.get(path)?.entry);
+        entry(&follow_links(path, |path| Some(&entry(path)?.kind))?)
     }
 }

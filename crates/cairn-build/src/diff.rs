@@ -14,16 +14,17 @@ mod cause;
 mod locate;
 mod part;
 
-use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt;
 use std::fs;
 use std::io::{self, BufReader, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 
+use cairn_core::digest::Hashing;
 use cairn_core::digest::{Digest, Hasher};
 use cairn_core::image::Image;
 use cairn_core::tar::{self, Kind, Reader, Strictness};
+use cairn_core::text::lossy;
 use cairn_core::text::visible_line;
 
 pub use cause::{Cause, Known};
@@ -136,8 +137,7 @@ pub(crate) struct File {
 /// All differences: first those in text files, which explain the most, each kind sorted by path.
 /// `known` says in what the two builds were made to differ.
 pub fn images(first: Side<'_>, second: Side<'_>, known: &Known) -> Result<Vec<Difference>, Error> {
-    let mut found = Vec::new();
-    config(first.image, second.image, &mut found);
+    let mut found = config(first.image, second.image);
     let (a, b) = (files(first)?, files(second)?);
     for (path, one) in &a {
         let change = match b.get(path) {
@@ -177,7 +177,7 @@ pub fn content(side: Side<'_>, path: &str) -> Result<Option<Vec<u8>>, Error> {
     files(side)?.get(path.as_bytes()).map(|file| read(side, file)).transpose()
 }
 
-fn config(first: &Image, second: &Image, found: &mut Vec<Difference>) {
+fn config(first: &Image, second: &Image) -> Vec<Difference> {
     let (a, b) = (&first.config, &second.config);
     let fields = [
         ("platform", (&a.os, &a.architecture) != (&b.os, &b.architecture)),
@@ -198,26 +198,9 @@ fn config(first: &Image, second: &Image, found: &mut Vec<Difference>) {
         ("number of layers", first.layers.len() != second.layers.len()),
     ];
     let differing = fields.into_iter().filter(|(_, differs)| *differs);
-    found.extend(
-        differing
-            .map(|(field, _)| Difference { path: "image config".to_owned(), change: Change::Config(field) }),
-    );
-}
-
-/// A layer while it is read: what came is hashed and counted.
-struct Hashed<'a, R> {
-    from: R,
-    hasher: Hasher,
-    at: &'a Cell<u64>,
-}
-
-impl<R: Read> Read for Hashed<'_, R> {
-    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
-        let length = self.from.read(into)?;
-        self.at.set(self.at.get() + length as u64);
-        self.hasher.update(&into[..length]);
-        Ok(length)
-    }
+    differing
+        .map(|(field, _)| Difference { path: "image config".to_owned(), change: Change::Config(field) })
+        .collect()
 }
 
 /// The files of an image by path. Every byte of the layers is hashed.
@@ -232,8 +215,8 @@ pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<Files, Error>
         let layer = layer.digest;
         let path = side.blobs.join(layer.hex());
         let failed = |source| Error::Io { path: path.clone(), source };
-        let at = Cell::new(0);
-        let mut hashed = Hashed { from: open(&path)?, hasher: Hasher::new(), at: &at };
+        let mut hashed =
+            Hashing::new(BufReader::with_capacity(1 << 20, fs::File::open(&path).map_err(failed)?));
         let mut reader = Reader::new(&mut hashed, Strictness::Layer);
         while let Some(entry) = reader.next_entry().map_err(|source| Error::Layer { layer, source })? {
             if matches!(entry.kind, Kind::Whiteout | Kind::Opaque) {
@@ -243,7 +226,7 @@ pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<Files, Error>
                 }
                 continue;
             }
-            let offset = at.get();
+            let offset = reader.offset();
             let mut hasher = Hasher::new();
             io::copy(&mut reader, &mut hasher).map_err(failed)?;
             let mut file = File { digest: hasher.finish().0, layer, offset, entry };
@@ -266,9 +249,13 @@ pub(crate) fn read_files(side: Side<'_>, unlinked: bool) -> Result<Files, Error>
     Ok(files)
 }
 
-fn open(path: &Path) -> Result<BufReader<fs::File>, Error> {
-    let file = fs::File::open(path).map_err(|source| Error::Io { path: path.to_owned(), source })?;
-    Ok(BufReader::with_capacity(1 << 20, file))
+impl File {
+    /// Its content, from the layers in `blobs`.
+    pub(crate) fn open(&self, blobs: &Path) -> io::Result<io::Take<fs::File>> {
+        let mut layer = fs::File::open(blobs.join(self.layer.hex()))?;
+        layer.seek(SeekFrom::Start(self.offset))?;
+        Ok(layer.take(self.entry.size()))
+    }
 }
 
 fn remove_inside(files: &mut Files, dir: &[u8]) {
@@ -281,23 +268,24 @@ fn remove_inside(files: &mut Files, dir: &[u8]) {
 }
 
 fn change(
-    first: (Side<'_>, &File),
-    second: (Side<'_>, &File),
+    (first, one): (Side<'_>, &File),
+    (second, two): (Side<'_>, &File),
     known: &Known,
 ) -> Result<Option<Change>, Error> {
-    let (a, b) = (&first.1.entry, &second.1.entry);
-    let kinds = (kind(&a.kind), kind(&b.kind));
-    if kinds.0 != kinds.1 {
-        return Ok(Some(Change::Kind(kinds.0, kinds.1)));
-    }
-    if first.1.digest != second.1.digest {
-        return bytes(first, second, known).map(Some);
-    }
-    if a.mode != b.mode {
-        return Ok(Some(Change::Mode(a.mode, b.mode)));
-    }
-    let owners = ((a.uid, a.gid), (b.uid, b.gid));
-    Ok((owners.0 != owners.1).then_some(Change::Owner(owners.0, owners.1)))
+    let (a, b) = (&one.entry, &two.entry);
+    Ok(Some(if kind(&a.kind) != kind(&b.kind) {
+        Change::Kind(kind(&a.kind), kind(&b.kind))
+    } else if one.digest != two.digest && a.size().max(b.size()) > MAX_COMPARED {
+        Change::Large { first: one.digest, second: two.digest }
+    } else if one.digest != two.digest {
+        locate::change(&read(first, one)?, &read(second, two)?, known)
+    } else if a.mode != b.mode {
+        Change::Mode(a.mode, b.mode)
+    } else if (a.uid, a.gid) != (b.uid, b.gid) {
+        Change::Owner((a.uid, a.gid), (b.uid, b.gid))
+    } else {
+        return Ok(None);
+    }))
 }
 
 fn kind(kind: &Kind) -> String {
@@ -310,29 +298,12 @@ fn kind(kind: &Kind) -> String {
     }
 }
 
-fn bytes(first: (Side<'_>, &File), second: (Side<'_>, &File), known: &Known) -> Result<Change, Error> {
-    if first.1.entry.size().max(second.1.entry.size()) > MAX_COMPARED {
-        return Ok(Change::Large { first: first.1.digest, second: second.1.digest });
-    }
-    let (a, b) = (read(first.0, first.1)?, read(second.0, second.1)?);
-    Ok(locate::change(&a, &b, known))
-}
-
 /// The bytes of one file.
 fn read(side: Side<'_>, file: &File) -> Result<Vec<u8>, Error> {
-    let path = side.blobs.join(file.layer.hex());
-    let read = || -> io::Result<Vec<u8>> {
-        let mut layer = fs::File::open(&path)?;
-        layer.seek(SeekFrom::Start(file.offset))?;
-        let mut bytes = Vec::new();
-        layer.take(file.entry.size()).read_to_end(&mut bytes)?;
-        Ok(bytes)
-    };
-    read().map_err(|source| Error::Io { path: path.clone(), source })
-}
-
-fn lossy(path: &[u8]) -> String {
-    String::from_utf8_lossy(path).into_owned()
+    let mut bytes = Vec::new();
+    let read = file.open(side.blobs).and_then(|mut content| content.read_to_end(&mut bytes));
+    read.map_err(|source| Error::Io { path: side.blobs.join(file.layer.hex()), source })?;
+    Ok(bytes)
 }
 
 #[cfg(test)]

@@ -15,17 +15,19 @@ pub mod foreign;
 pub mod normal;
 
 use std::fs::{self, File};
-use std::io::{self, BufReader, BufWriter, Read, Write};
-use std::os::unix::fs::{PermissionsExt, symlink};
+use std::io::BufRead;
+use std::io::{self, BufReader, BufWriter, Read};
+use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::sync::Arc;
 
-use cairn_core::digest::Digest;
+use cairn_core::disk::set_mode;
 use cairn_core::image::{self, Image};
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Mode, Op, Plan, Step};
 use cairn_core::store::{self, Store, TempDir};
+use cairn_core::tar::check_path;
 use cairn_core::tar::{Kind, ReadError, Reader, Strictness};
 use cairn_core::tree::{FileKind, Package};
 use cairn_packed::Packing;
@@ -44,12 +46,14 @@ const MAX_MANIFEST: u64 = 1 << 20;
 /// Why another engine's build gives no image.
 #[derive(Debug, thiserror::Error)]
 pub enum DriverError {
-    #[error(transparent)]
-    Unsupported(#[from] Unsupported),
+    /// No engine was asked.
     #[error("{0}")]
     Refused(String),
-    #[error("{0}")]
-    Engine(#[from] foreign::ForeignError),
+    #[error("{} is not installed", .0.name())]
+    NotInstalled(Foreign),
+    /// The end of what it printed.
+    #[error("{} failed:\n{}", .0.name(), .1.join("\n"))]
+    Failed(Foreign, Vec<String>),
     #[error("the image {0} is not in the store")]
     NoImage(ImageRef),
     #[error(transparent)]
@@ -70,20 +74,13 @@ pub enum DriverError {
     Io(#[from] io::Error),
 }
 
-/// A step that the engines do in different ways.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("line {line}: {what} differs between engines ({text})")]
-pub struct Unsupported {
-    /// The line in the Containerfile.
-    pub line: u32,
-    /// The feature.
-    pub what: &'static str,
-    /// The instruction.
-    pub text: String,
+/// Why a step that the engines do in different ways is refused.
+fn unsupported(step: &Step, what: &str) -> String {
+    format!("line {}: {what} differs between engines ({})", step.line, step.text)
 }
 
-/// Gives an image and its digest, if it is in the store.
-pub type FindImage<'a> = dyn Fn(&ImageRef) -> Option<(Digest, Arc<Image>)> + 'a;
+/// Gives an image, if it is in the store.
+pub type FindImage<'a> = dyn Fn(&ImageRef) -> Option<Arc<Image>> + 'a;
 
 /// What a build by another engine needs.
 pub struct Order<'a> {
@@ -105,10 +102,9 @@ pub struct Order<'a> {
 
 /// Builds the plan and gives the layers of its last stage, in the store.
 pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
-    if let Some(reason) = out_of_scope(order.package) {
+    if let Some(reason) = out_of_scope(order.package, order.plan) {
         return Err(DriverError::Refused(reason));
     }
-    check(order.package, order.plan)?;
     let (below, steps) = wanted(order)?;
     let tmp = order.store.tmp_dir()?;
     let script = foreign::Script::new(tmp.path(), order.package.platform())?;
@@ -120,11 +116,10 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
                 .ok_or_else(|| DriverError::NoImage(image.clone()))?,
         };
         // What only a stage needs that nobody needs is not there.
-        let Some((digest, image)) = (order.image)(image) else { continue };
+        let Some(image) = (order.image)(image) else { continue };
         let archive = File::create(script.add_dependency(name, &image.config)?)?;
-        let mut out = BufWriter::with_capacity(1 << 20, archive);
-        layout::export(order.store, &[(format!("{name}:plain"), digest)], layout::Tags::Exact, &mut out)?;
-        out.flush()?;
+        let out = BufWriter::with_capacity(1 << 20, archive);
+        layout::export(order.store, &[(format!("{name}:plain"), image.manifest)], layout::Tags::Exact, out)?;
     }
     if let Some(reason) = script.translate(&without_modes(&order.package.recipe.text, order.plan))? {
         return Err(DriverError::Refused(reason));
@@ -144,26 +139,21 @@ pub fn build(order: &Order<'_>) -> Result<Vec<image::Layer>, DriverError> {
 
 /// Why the engines cannot be asked to build `plan`, if they cannot.
 pub fn refuses(package: &Package, plan: &Plan, store: &Store) -> Result<Option<String>, DriverError> {
-    if let Some(reason) = out_of_scope(package) {
+    if let Some(reason) = out_of_scope(package, plan) {
         return Ok(Some(reason));
-    }
-    if let Err(unsupported) = check(package, plan) {
-        return Ok(Some(unsupported.to_string()));
     }
     let tmp = store.tmp_dir()?;
     let script = foreign::Script::new(tmp.path(), package.platform())?;
     Ok(script.translate(&without_modes(&package.recipe.text, plan))?)
 }
 
-fn out_of_scope(package: &Package) -> Option<String> {
-    let reason = "cairn does not drive other engines for applications or pinned images; \
-                  docs/guides/applications.md has the Docker command";
-    (package.application.is_some() || package.pins().count() > package.cross_inputs().count())
-        .then(|| reason.to_owned())
-}
-
 /// What the engines do in different ways, so that nobody could compare the result.
-fn check(package: &Package, plan: &Plan) -> Result<(), Unsupported> {
+fn out_of_scope(package: &Package, plan: &Plan) -> Option<String> {
+    if package.application.is_some() || package.pins().count() > package.cross_inputs().count() {
+        let reason = "cairn does not drive other engines for applications or pinned images; \
+                      docs/guides/applications.md has the Docker command";
+        return Some(reason.to_owned());
+    }
     let layered = layered(plan);
     for (place, stage) in plan.stages.iter().enumerate() {
         for step in &stage.steps {
@@ -174,10 +164,10 @@ fn check(package: &Package, plan: &Plan) -> Result<(), Unsupported> {
                 Op::Copy(copy) if copy.unpack && has_archive(package) => "ADD of an archive",
                 _ => continue,
             };
-            return Err(Unsupported { line: step.line, what, text: step.text.clone() });
+            return Some(unsupported(step, what));
         }
     }
-    Ok(())
+    None
 }
 
 fn has_archive(package: &Package) -> bool {
@@ -202,8 +192,7 @@ fn wanted<'a>(order: &Order<'a>) -> Result<(Vec<image::Layer>, Vec<&'a Step>), D
     let stages = layered(order.plan);
     let below = match stages.first().map(|place| &order.plan.stages[*place].base) {
         Some(Base::Image(image)) => {
-            let (_, image) = (order.image)(image).ok_or_else(|| DriverError::NoImage(image.clone()))?;
-            image.layers.clone()
+            (order.image)(image).ok_or_else(|| DriverError::NoImage(image.clone()))?.layers.clone()
         }
         _ => Vec::new(),
     };
@@ -225,8 +214,7 @@ pub(crate) fn copy_package(package: &Package, target: &Path) -> io::Result<()> {
                 if cairn_core::digest::copy(from, File::create(&to)?)?.0 != *digest {
                     return Err(changed(entry.path.as_bytes()));
                 }
-                let mode = if *executable { 0o755 } else { 0o644 };
-                fs::set_permissions(&to, fs::Permissions::from_mode(mode))?;
+                set_mode(&to, if *executable { 0o755 } else { 0o644 })?;
             }
             FileKind::Link { target } => symlink(target, &to)?,
             FileKind::EmptyDir => fs::create_dir_all(&to)?,
@@ -290,30 +278,21 @@ fn layers(
     }
     for (name, step) in names[below.len()..].iter().zip(steps) {
         let from = open_layer(&saved.join(name))?;
-        let scratch = tmp.path().join("scratch");
-        let file = File::options().read(true).write(true).create_new(true).open(&scratch)?;
-        fs::remove_file(scratch)?;
-        let writer = BufWriter::with_capacity(1 << 20, order.store.blob_writer()?);
-        let mut writer = stack.normalise(from, file, writer, own_mode(step))?;
-        writer.flush()?;
-        let writer = writer.into_inner().map_err(io::IntoInnerError::into_error)?;
-        let (digest, size) = writer.commit(None)?;
-        let layer = image::Layer { digest, size };
+        let scratch = normal::scratch(order.store)?;
+        let (digest, size) =
+            stack.normalise(from, scratch, order.store.blob_writer()?, own_mode(step))?.commit(None)?;
         if stack.has_mount_points() {
-            let what = "what is in /etc after a RUN";
-            return Err(Unsupported { line: step.line, what, text: step.text.clone() }.into());
+            return Err(DriverError::Refused(unsupported(step, "what is in /etc after a RUN")));
         }
-        layers.push(layer);
+        layers.push(image::Layer { digest, size });
     }
     Ok(layers)
 }
 
 /// A layer as a tar archive: Docker packs them if containerd keeps its images.
 fn open_layer(path: &Path) -> io::Result<Box<dyn Read>> {
-    let mut head = Vec::new();
-    File::open(path)?.take(6).read_to_end(&mut head)?;
-    let file = BufReader::with_capacity(1 << 20, File::open(path)?);
-    Ok(match Packing::of(&head) {
+    let mut file = BufReader::with_capacity(1 << 20, File::open(path)?);
+    Ok(match Packing::of(file.fill_buf()?) {
         Some(packing) => packing.unpack(file),
         None => Box::new(file),
     })
@@ -363,8 +342,7 @@ fn layer_names(saved: &Path) -> Result<Vec<String>, DriverError> {
     }
     let value = Value::parse(&fs::read(&path)?).map_err(|_| DriverError::Manifest)?;
     let layers = value.as_array().and_then(|images| images.first()?.get("Layers")?.as_array());
-    let names = layers.ok_or(DriverError::Manifest)?.iter().map(|name| name.as_str().map(str::to_owned));
-    let names: Vec<String> = names.collect::<Option<_>>().ok_or(DriverError::Manifest)?;
-    let inside = |name: &String| cairn_core::tar::check_path(name.as_bytes()).is_ok();
-    if names.iter().all(inside) { Ok(names) } else { Err(DriverError::Manifest) }
+    let inside =
+        |name: &Value| name.as_str().filter(|name| check_path(name.as_bytes()).is_ok()).map(str::to_owned);
+    layers.and_then(|names| names.iter().map(inside).collect()).ok_or(DriverError::Manifest)
 }

@@ -1,6 +1,6 @@
 //! The qemu that runs arm64 steps on x86: one release of Debian's static build, pinned by its hash.
 
-use std::fs::{self, File, Permissions};
+use std::fs::{File, Permissions};
 use std::io::{self, BufReader, Seek, SeekFrom};
 use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
@@ -12,7 +12,7 @@ use cairn_core::store::Store;
 use cairn_core::tar::{Reader, Strictness};
 use cairn_packed::Packing;
 
-use crate::chain::{Trees, set_root_mode};
+use crate::chain::Trees;
 use crate::error::Cause;
 use crate::sources::Sources;
 use crate::steps::Key;
@@ -40,9 +40,7 @@ pub fn source() -> SourceUrl {
 
 /// The name of its tree in the store.
 pub fn tree() -> Digest {
-    let mut key = Key::new("emulator");
-    key.text(CHECKSUM);
-    key.finish()
+    Key::new("emulator").text(CHECKSUM).finish()
 }
 
 /// The directory that holds it, downloaded and unpacked if need be.
@@ -59,9 +57,7 @@ pub(crate) fn directory(
             .fetch(&source(), &checksum(), told)
             .or_else(|first| sources.fetch(&archived, &checksum(), told).map_err(|_| first))?;
         let tmp = store.tmp_dir()?;
-        let root = tmp.path().join("tree");
-        fs::create_dir(&root)?;
-        set_root_mode(&root)?;
+        let root = tmp.new_tree()?;
         extract(File::open(package)?, File::create_new(root.join("qemu"))?)?;
         trees.commit(&root, &tree(), Default::default())?;
     }

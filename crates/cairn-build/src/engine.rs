@@ -16,7 +16,6 @@
 //! # }
 //! ```
 
-mod attempt;
 mod build;
 mod builder;
 mod cleanup;
@@ -27,7 +26,6 @@ mod finished;
 pub mod last_build;
 pub mod logs;
 mod measured;
-mod order;
 mod package;
 mod part;
 pub mod pulled;
@@ -42,14 +40,17 @@ mod speed;
 mod stage;
 pub mod workers;
 mod worklist;
-mod writers;
+pub(crate) mod writers;
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use cairn_core::digest::Digest;
-use cairn_core::image::{self, Image};
+use cairn_core::digests::Digests;
+use cairn_core::graph::Node;
+use cairn_core::image::Image;
+use cairn_core::layout;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 
@@ -61,10 +62,9 @@ use crate::record::BuildRecord;
 use crate::request::Circumstances;
 use crate::secrets::Secrets;
 use crate::sources::{NoSources, Sources};
-use cairn_core::digests::Digests;
+use crate::steps::Key;
 use workers::Workers;
 
-pub use attempt::Attempt;
 pub use builder::Builder;
 pub use finished::roots_except;
 pub use measured::{Sizes, StepTime};
@@ -72,13 +72,14 @@ pub use part::Part;
 use pulled::Prebuilt;
 use share::Shares;
 pub use share::{Cost, Machine};
-pub use shell::{Shell, ShellEnd, Streams};
+pub use shell::{Shell, Streams};
 pub use speed::Speed;
+pub use worklist::Attempt;
 
 /// How a build is done. Except for the network and secrets, none of it reaches a result.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Options {
-    /// The most packages that are built at once.
+    /// The most packages that are built at once; 0 counts as 1.
     pub jobs: usize,
     /// What commands see of the machine.
     pub circumstances: Circumstances,
@@ -111,28 +112,6 @@ pub struct Options {
     pub secrets: Secrets,
     /// The build of [`crate::emulator::TWINS`], if emulated steps are to use it.
     pub twins: Option<BuildRecord>,
-}
-
-impl Default for Options {
-    fn default() -> Self {
-        Self {
-            jobs: 1,
-            circumstances: Circumstances::default(),
-            idle_cpus: false,
-            machine: Machine { cpus: 1, memory: u64::MAX },
-            no_cache: false,
-            rebuild: false,
-            discard_steps: false,
-            retest: false,
-            update: false,
-            foreign: None,
-            exact_modes: false,
-            network: false,
-            proxies: Vec::new(),
-            secrets: Secrets::default(),
-            twins: None,
-        }
-    }
 }
 
 /// Builds the packages of one tree into one store.
@@ -176,7 +155,10 @@ pub struct Engine {
 pub type Costs = dyn Fn(&Engine, &[Name]) -> Vec<Cost> + Send + Sync;
 
 /// What [`Engine::unfinished`] has just found, for the build that follows: packages in order, and what is done.
-type Looked = (Vec<Name>, Vec<Option<Arc<Built>>>);
+type Looked = (Vec<Node>, Finished);
+
+/// Packages that need no more work.
+pub type Finished = BTreeMap<Name, Arc<Built>>;
 
 /// A finished package.
 #[derive(Clone, Debug, PartialEq)]
@@ -215,11 +197,11 @@ impl Engine {
     /// An engine without sources, silent, that compares with nothing.
     pub fn new(store: Arc<Store>, tree: Arc<Tree>, options: Options) -> Self {
         let date = tree.packages.values().map(|package| package.date()).max().unwrap_or(0);
-        let (builder, mut speed) = (Builder::of(&store), crate::steps::Key::new("speed"));
-        speed.bytes(builder.id.as_bytes()).platform(tree.platform);
+        let builder = Builder::of(&store);
+        let speed = Key::new("speed").digest(&builder.id).platform(tree.platform).finish();
         Self {
             costs: Arc::new(|_, names| vec![Cost::default(); names.len()]),
-            speed: Arc::new(Speed::load(&store, speed.finish())),
+            speed: Arc::new(Speed::load(&store, speed)),
             shares: Mutex::new(options.shares()),
             trees: Trees::new(store.clone(), date),
             builder,
@@ -252,12 +234,7 @@ impl Engine {
         if let Some(image) = known().get(manifest) {
             return Ok(image.clone());
         }
-        let limit = image::MAX_DOCUMENT as u64;
-        let document = self.store.read_blob_small(manifest, limit)?;
-        let bad = |source| Error::BadImage { image: *manifest, source };
-        let config = self.store.read_blob_small(&image::config_of(&document).map_err(bad)?, limit)?;
-        let image = image::read(&document, &config).map_err(bad)?;
-        let image = Arc::new(image);
+        let image = Arc::new(layout::image(&self.store, manifest)?);
         known().insert(*manifest, image.clone());
         Ok(image)
     }
@@ -265,16 +242,15 @@ impl Engine {
     /// How many seconds `what`, a package (`core/zlib`) or one of its stages
     /// (`core/zlib:build`), took here from nothing.
     pub fn estimate(&self, what: &str) -> Option<f64> {
-        let bytes = self.store.get_step(&self.estimate_key(what)).ok()??;
-        std::str::from_utf8(&bytes).ok()?.parse().ok()
+        self.store.get_parsed(&self.estimate_key(what)).ok()?
     }
 
     fn estimate_key(&self, what: &str) -> Digest {
-        let mut key = crate::steps::Key::new("estimate");
+        let mut key = Key::new("estimate");
         key.text(what).platform(self.tree.platform);
         // Most applications have the same name. One is the only package of its tree.
         if let Some(only) = self.tree.packages.values().next().filter(|first| first.application.is_some()) {
-            key.bytes(only.dir.as_os_str().as_encoded_bytes());
+            key.path(&only.dir);
         }
         key.finish()
     }

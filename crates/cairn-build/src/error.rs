@@ -15,8 +15,9 @@ use cairn_core::store;
 use cairn_core::tree::Name;
 use cairn_sandbox::{Status, Violation};
 
+use crate::drivers::DriverError;
+use crate::files;
 use crate::sources::SourceError;
-use crate::{chain, copy, layer, times, users};
 
 /// A build that did not come to its end.
 #[derive(Debug, thiserror::Error)]
@@ -25,7 +26,7 @@ pub enum Error {
     Platform { package: Name, image: String, architecture: String, platform: Platform },
     /// A recipe that cannot be planned; shows file, line and column.
     #[error("{0}")]
-    Recipe(Box<containerfile::Error>),
+    Recipe(#[from] Box<containerfile::Error>),
     /// The order of packages cannot be found: a name that does not exist, a cycle.
     #[error(transparent)]
     Graph(#[from] cairn_core::graph::Error),
@@ -44,7 +45,7 @@ pub enum Error {
     DigestDiffers(Vec<Difference>),
     /// Another engine did not build it.
     #[error("{package}: {source}")]
-    Foreign { package: Name, source: Box<crate::drivers::DriverError> },
+    Foreign { package: Name, source: Box<DriverError> },
     /// `FROM name@digest` of an image that is not here.
     #[error("{package}: the image {image} is not in the store")]
     NoImage {
@@ -54,8 +55,8 @@ pub enum Error {
         image: ImageRef,
     },
     /// An image in the store that is not what it should be.
-    #[error("image {image}: {source}")]
-    BadImage { image: Digest, source: cairn_core::image::Error },
+    #[error(transparent)]
+    Image(#[from] cairn_core::layout::Error),
     /// A shell that could not be opened.
     #[error("{package}: no shell in stage {stage}: {cause}")]
     Shell { package: Name, stage: String, cause: Box<Cause> },
@@ -84,7 +85,7 @@ pub enum Error {
     Store(#[from] store::Error),
     /// A tree of the store.
     #[error(transparent)]
-    Tree(#[from] chain::Error),
+    Files(#[from] files::Error),
     /// A file.
     #[error("{0}")]
     Io(#[from] io::Error),
@@ -113,13 +114,9 @@ impl Error {
                 )]
             }
             Self::Foreign { package, source } => match source.as_ref() {
-                crate::drivers::DriverError::Engine(error) if error.missing => {
-                    command("doctor    # says how to install it")
-                }
+                DriverError::NotInstalled(_) => command("doctor    # says how to install it"),
                 // The engine has not started, so there is no log.
-                crate::drivers::DriverError::Refused(_) | crate::drivers::DriverError::Unsupported(_) => {
-                    advice("leave out --engine to build with cairn's own")
-                }
+                DriverError::Refused(_) => advice("leave out --engine to build with cairn's own"),
                 _ => vec![Hint::Log(package.clone())],
             },
             Self::NotBuilt { need, .. } => command(&format!("build {need}")),
@@ -152,15 +149,10 @@ const FULL_NOTE: &str = " (No space left on device that holds the store)";
 
 /// Whether somewhere below an error is a full disk.
 fn is_full(error: &(dyn std::error::Error + 'static)) -> bool {
-    let mut next = Some(error);
-    while let Some(error) = next {
-        if error
-            .downcast_ref::<io::Error>()
-            .is_some_and(|io| matches!(io.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded))
-        {
-            return true;
-        }
-        next = error.source();
+    let mut causes = std::iter::successors(Some(error), |error| error.source())
+        .filter_map(|error| error.downcast_ref::<io::Error>());
+    if causes.any(|io| matches!(io.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded)) {
+        return true;
     }
     // Not every error keeps its source; the kernel's words are always in the message.
     error.to_string().contains("No space left on device")
@@ -224,7 +216,7 @@ fn differences(all: &[Difference]) -> String {
 }
 
 /// A step that failed.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub struct StepFailure {
     pub package: Name,
     /// The stage's name or number.
@@ -252,27 +244,15 @@ pub enum Cause {
     #[error(transparent)]
     Sandbox(#[from] cairn_sandbox::Error),
     #[error(transparent)]
-    Copy(#[from] copy::Error),
-    #[error(transparent)]
     Secret(#[from] crate::secrets::Error),
     #[error(transparent)]
     Source(#[from] SourceError),
     #[error(transparent)]
-    User(#[from] users::Error),
-    #[error(transparent)]
-    Layer(#[from] layer::Error),
-    #[error(transparent)]
-    Tree(#[from] chain::Error),
+    Files(#[from] files::Error),
     #[error(transparent)]
     Store(#[from] store::Error),
     #[error("{0}")]
     Io(#[from] io::Error),
-}
-
-impl From<copy::upper::WriteError> for Cause {
-    fn from(error: copy::upper::WriteError) -> Self {
-        Self::Copy(error.into())
-    }
 }
 
 fn ended(status: &Status, refusal: Option<&Violation>) -> String {
@@ -329,18 +309,16 @@ impl StepFailure {
                 "FROM scratch AS all    # a stage that takes the files of many copies,\n\
                  COPY --from=all / /    # and a last stage that has them in one layer",
             ),
-            Cause::Layer(layer::Error::Times(times::Error::Undecided(_))) => {
+            Cause::Files(files::Error::Undecided(_)) => {
                 advice("COPY --link …    # or ADD --link: always writes the file")
             }
-            Cause::Layer(layer::Error::Times(times::Error::Lost(path)) | layer::Error::BeforeEpoch(path)) => {
+            Cause::Files(files::Error::Lost(path) | files::Error::BeforeEpoch(path)) => {
                 advice(&format!("touch /{path}    # gives it the time of the build"))
             }
             _ => Vec::new(),
         }
     }
 }
-
-impl std::error::Error for StepFailure {}
 
 impl fmt::Display for StepFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -359,15 +337,8 @@ impl fmt::Display for StepFailure {
 impl From<&Error> for Failure {
     /// What, why, next: from an error of the engine.
     fn from(error: &Error) -> Failure {
-        let mut failure = Failure::new(error.kind(), error.to_string());
-        let mut below = std::error::Error::source(error);
-        while let Some(error) = below {
-            let text = error.to_string();
-            if !failure.what.contains(&text) {
-                failure = failure.cause(text);
-            }
-            below = error.source();
-        }
+        let mut failure = Failure::new(error.kind(), "").because(error);
+        failure.what = failure.causes.remove(0);
         Failure { hints: error.hints(), ..failure }
     }
 }

@@ -8,7 +8,7 @@ use crate::engine::roots_except;
 use crate::progress::Silent;
 use crate::record::BuildRecord;
 use crate::{Engine, Options};
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::failure::{Result, doing};
 use cairn_core::graph;
 use cairn_core::platform::Platform;
 use cairn_core::report::Report;
@@ -164,22 +164,22 @@ fn other(root: &Path, platform: Platform, store: &Arc<Store>) -> Result<Engine> 
     let cache = StatCache::read(&store.home().join("stat"), SystemTime::now());
     let tree = Tree::load_for(root, platform, &cache)?.with_tests();
     let mut engine = Engine::new(store.clone(), Arc::new(tree), Options::default());
-    engine.load_digests(&root.join(platform.digests())).map_err(|error| Failure::from(&error))?;
+    engine.load_digests(&root.join(platform.digests()))?;
     Ok(engine)
 }
 
 /// Adds what the tree of `engine` needs; gives whether all of its definitions could be read.
 fn keep(engine: &Engine, kept: &mut GcRoots, report: &dyn Report) -> Result<bool> {
-    kept.roots.extend(engine.roots().map_err(|error| Failure::from(&error))?);
+    kept.roots.extend(engine.roots()?);
     // An image is needed unpacked only while something is being built on it.
-    let finished = engine.finished_all(&graph::sound(&engine.tree)).map_err(|error| Failure::from(&error))?;
+    let readable = graph::sound(&engine.tree);
+    let finished = engine.finished_all(&readable)?;
     let images =
         finished.values().filter(|built| engine.tree.packages[&built.record.name].application.is_none());
     let layers = images.flat_map(|built| &built.record.layers);
     kept.unpacked.extend(layers.map(|layer| (*layer, Trees::layer_key(layer))));
     let names = engine.tree.packages.keys().chain(engine.tree.broken.keys());
     kept.logs.extend(names.map(|name| engine.tree.platform.variant_of(name).flat()));
-    let readable = graph::sound(&engine.tree);
     let stuck =
         engine.tree.packages.keys().filter(|name| !name.is_test() && readable.binary_search(name).is_err());
     let stuck = stuck.map(|name| format!("{name} needs a package that is missing or cannot be read"));
@@ -199,7 +199,7 @@ fn keep(engine: &Engine, kept: &mut GcRoots, report: &dyn Report) -> Result<bool
 
 /// Adds all sources, and every image of a package that is not among `readable`, however old.
 fn keep_unreadable(store: &Store, readable: &[Name], kept: &mut GcRoots) -> Result<()> {
-    kept.roots.extend(roots_except(store, readable).map_err(|error| Failure::from(&error))?);
+    kept.roots.extend(roots_except(store, readable)?);
     kept.all_sources = true;
     Ok(())
 }

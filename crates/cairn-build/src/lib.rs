@@ -55,10 +55,9 @@ pub mod reproduce;
 pub mod seeds;
 
 pub use engine::{
-    Attempt, Builder, Built, Cost, Engine, Machine, Options, Part, Shell, ShellEnd, Sizes, Speed, StepTime,
-    Streams,
+    Attempt, Builder, Built, Cost, Engine, Machine, Options, Part, Shell, Sizes, Speed, StepTime, Streams,
 };
-pub use engine::{logs, record, request, workers};
+pub use engine::{logs, record, reproduced, request, workers};
 pub use error::Error;
 pub use files::{chain, copy, layer, owner, times, users, view};
 pub use progress::{Event, Progress};

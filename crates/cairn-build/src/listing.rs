@@ -47,7 +47,7 @@ pub fn differing(store: &Store, expected: Option<&Image>, got: &Image) -> Result
 fn described(store: &Store, image: &Image) -> Result<BTreeMap<String, String>, Error> {
     let mut lines = BTreeMap::new();
     lines.insert(String::new(), format!("config - - {} -", image.config_digest.hex()));
-    for (path, file) in diff::files(Side { image, blobs: &store.home().join("blobs/sha256") })? {
+    for (path, file) in diff::files(Side { image, blobs: &store.blobs() })? {
         let path = escaped(&path);
         let line = format!("{} {path}", describe(&file));
         lines.insert(path, line);

@@ -13,21 +13,19 @@ use crate::steps::Key;
 
 /// The key of that record. An index stands for another image on each platform.
 pub fn key(pin: &Digest, platform: Platform) -> Digest {
-    let mut key = Key::new("pinned image 1");
-    key.bytes(pin.as_bytes()).platform(platform);
-    key.finish()
+    Key::new("pinned image 1").digest(pin).platform(platform).finish()
 }
 
 /// The image that a pin stands for, if the store has all of it.
 pub fn find(store: &Store, pin: &Digest, platform: Platform) -> Option<Image> {
-    let recorded = || String::from_utf8(store.get_step(&key(pin, platform)).ok()??).ok()?.parse().ok();
-    let image = layout::image(store, &recorded().unwrap_or(*pin)).ok()?;
+    let recorded = store.get_parsed(&key(pin, platform)).unwrap_or_default();
+    let image = layout::image(store, &recorded.unwrap_or(*pin)).ok()?;
     image.layers.iter().all(|layer| store.has_blob(&layer.digest)).then_some(image)
 }
 
 /// Records that a pin stands for the image with this manifest.
 pub fn record(store: &Store, pin: &Digest, platform: Platform, manifest: &Digest) -> Result<(), Error> {
-    store.put_step(&key(pin, platform), manifest.to_string().as_bytes())
+    store.put_text(&key(pin, platform), manifest)
 }
 
 /// Stores the image that a pin stands for. Its layers are in the store already.

@@ -20,6 +20,7 @@ use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::ImageRef;
 use cairn_core::store::Store;
+use cairn_core::text::lossy;
 use cairn_core::tree::FileKind;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
@@ -84,10 +85,10 @@ impl Farm {
             .map_err(doing("start cairn-remote"))?;
         let client = process.stdin.take().expect("it was asked for");
         let mut answers = BufReader::new(process.stdout.take().expect("it was asked for")).lines();
-        let first = answers.next().and_then(std::result::Result::ok).unwrap_or_default();
-        let first = Value::parse(first.as_bytes()).unwrap_or_else(|_| Value::object::<&str>([]));
+        let first = answers.next().and_then(Result::ok).unwrap_or_default();
+        let first = Value::parse(first.as_bytes()).unwrap_or(Value::Null);
         if first.get("ready").is_none() {
-            let why = first.get("error").and_then(Value::as_str).unwrap_or("cairn-remote does not start");
+            let why = first.text("error").unwrap_or("cairn-remote does not start");
             return Err(Failure::failed("packages cannot be built remotely")
                 .cause(why)
                 .hint("docs/guides/farm.md"));
@@ -95,9 +96,9 @@ impl Farm {
         let waiting: Waiting = Arc::default();
         let told = waiting.clone();
         std::thread::spawn(move || {
-            for line in answers.map_while(std::result::Result::ok) {
+            for line in answers.map_while(Result::ok) {
                 let Ok(answer) = Value::parse(line.as_bytes()) else { continue };
-                let Some(id) = answer.get("id").and_then(Value::as_number) else { continue };
+                let Some(id) = answer.number("id") else { continue };
                 if let Some(who) = told.lock().expect("no panic while it is held").get(&id) {
                     let _ = who.send(answer);
                 }
@@ -117,7 +118,7 @@ impl Farm {
         })
     }
 
-    fn send(&self, job: &Value) -> std::result::Result<(), String> {
+    fn send(&self, job: &Value) -> Result<(), String> {
         let mut client = self.client.lock().expect("no panic while it is held");
         writeln!(client, "{}", job.compact()).map_err(|e| format!("cairn-remote does not listen: {e}"))
     }
@@ -133,7 +134,7 @@ impl Drop for Farm {
 }
 
 impl Workers for Farm {
-    fn build(&self, order: &Order<'_>) -> std::result::Result<Option<Image>, String> {
+    fn build(&self, order: &Order<'_>) -> Result<Option<Image>, String> {
         // An image that is named by its digest is on this machine, whoever made it.
         if order.package.needs.images.keys().any(|image| matches!(image, ImageRef::Digest { .. })) {
             return Ok(None);
@@ -142,8 +143,8 @@ impl Workers for Farm {
         let inputs = Inputs::of(self, order, tmp.path())?;
         let id = self.next.fetch_add(1, Ordering::Relaxed);
         // Where an earlier cairn was ended, its order may still be in work.
-        let operation = operation_key(&order.definition);
-        let before = self.store.get_step(&operation).ok().flatten().unwrap_or_default();
+        let operation = Key::of("remote operation", &order.definition);
+        let before: Option<String> = self.store.get_parsed(&operation).unwrap_or_default();
         let to = tmp.path().join("out");
         let (name, cpus, definition) =
             (order.package.name.as_str(), self.cpus.to_string(), order.definition.to_string());
@@ -157,9 +158,7 @@ impl Workers for Farm {
             ("seconds", i64::from(self.timeout).into()),
             ("no_cache", order.no_cache.into()),
         ];
-        if let Some(before) =
-            std::str::from_utf8(&before).ok().filter(|before| !before.is_empty() && !order.no_cache)
-        {
+        if let Some(before) = before.filter(|before| !before.is_empty() && !order.no_cache) {
             job.push(("operation", before.into()));
         }
         let (sender, receiver) = channel();
@@ -168,7 +167,7 @@ impl Workers for Farm {
         let answer = self.wait(id, &receiver, &operation);
         self.waiting.lock().expect("no panic while it is held").remove(&id);
         let answer = answer?;
-        let text = |name: &str| answer.get(name).and_then(Value::as_str).unwrap_or_default();
+        let text = |name: &str| answer.text(name).unwrap_or_default();
         if answer.get("exit").is_none() {
             // What the server lost, this machine can still build.
             let damaged = answer.get("damaged") == Some(&Value::Bool(true));
@@ -177,7 +176,7 @@ impl Workers for Farm {
         if text("text").contains(worker::DAMAGED) {
             return Ok(None);
         }
-        if answer.get("exit").and_then(Value::as_number) != Some(0) {
+        if answer.number("exit") != Some(0) {
             return Err(format!("the remote build failed\n{}", text("text").trim_end()));
         }
         self.import(order, &to).map(Some)
@@ -186,11 +185,11 @@ impl Workers for Farm {
 
 impl Farm {
     /// The last answer; remembers on the way what the server calls the job.
-    fn wait(&self, id: i64, answers: &Receiver<Value>, key: &Digest) -> std::result::Result<Value, String> {
+    fn wait(&self, id: i64, answers: &Receiver<Value>, key: &Digest) -> Result<Value, String> {
         loop {
             let answer =
                 answers.recv().map_err(|_| format!("cairn-remote exited before job {id} finished"))?;
-            match answer.get("operation").and_then(Value::as_str) {
+            match answer.text("operation") {
                 // Without it a later cairn starts the job again, which is only slower.
                 Some(name) => drop(self.store.put_step(key, name.as_bytes())),
                 None => {
@@ -202,7 +201,7 @@ impl Farm {
     }
 
     /// Nothing is believed but the hashes: the worker says which image it is, and of what.
-    fn import(&self, order: &Order<'_>, out: &Path) -> std::result::Result<Image, String> {
+    fn import(&self, order: &Order<'_>, out: &Path) -> Result<Image, String> {
         let record =
             fs::read(out.join(worker::RECORD)).map_err(|e| format!("the worker sent no record: {e}"))?;
         let record = BuildRecord::decode(&record).ok_or("the worker sent a record that cannot be read")?;
@@ -211,12 +210,6 @@ impl Farm {
         }
         layout::import(&self.store, out, &record.image).map_err(|e| e.to_string())
     }
-}
-
-fn operation_key(definition: &Digest) -> Digest {
-    let mut key = Key::new("remote operation");
-    key.bytes(definition.as_bytes());
-    key.finish()
 }
 
 /// `name` beside this program, or in PATH.
@@ -235,7 +228,7 @@ fn program(name: &str) -> Result<PathBuf> {
 struct Inputs(Vec<Value>);
 
 impl Inputs {
-    fn of(farm: &Farm, order: &Order<'_>, tmp: &Path) -> std::result::Result<Inputs, String> {
+    fn of(farm: &Farm, order: &Order<'_>, tmp: &Path) -> Result<Inputs, String> {
         let mut inputs = Inputs(Vec::new());
         inputs.add("cairn", &farm.worker.path, &farm.worker.hash, farm.worker.size, true);
         let package = order.package;
@@ -269,7 +262,7 @@ impl Inputs {
         for (name, built) in order.needs {
             let stub = format!("{}/{name}/Containerfile", worker::PACKAGES);
             inputs.text(&stub, &write("stub", "FROM scratch\n")?, false)?;
-            records += &String::from_utf8_lossy(&built.record.encode());
+            records += &lossy(&built.record.encode());
             let record = &built.record;
             for blob in [record.image, record.config].iter().chain(&record.layers) {
                 let size = farm
@@ -281,7 +274,8 @@ impl Inputs {
             }
         }
         inputs.text(worker::NEEDS, &write("needs", &records)?, false)?;
-        for (hash, path) in order.archives()? {
+        for (&hash, source) in &package.needs.sources {
+            let path = order.sources.fetch(&source.url, &hash, &mut |_, _| {}).map_err(|e| e.message)?;
             let size = fs::metadata(&path).map_err(|e| format!("{}: {e}", path.display()))?.len();
             inputs.add(&format!("{}/{}", worker::SOURCES, hash.hex()), &path, &hash, size, false);
         }
@@ -289,7 +283,7 @@ impl Inputs {
     }
 
     /// A small file, hashed now.
-    fn text(&mut self, path: &str, file: &Path, executable: bool) -> std::result::Result<(), String> {
+    fn text(&mut self, path: &str, file: &Path, executable: bool) -> Result<(), String> {
         let bytes = fs::read(file).map_err(|e| format!("{}: {e}", file.display()))?;
         self.add(path, file, &Digest::of(&bytes), bytes.len() as u64, executable);
         Ok(())
@@ -300,11 +294,9 @@ impl Inputs {
             ("path", Value::from(path)),
             ("file", file.to_string_lossy().into_owned().into()),
             ("hash", hash.to_string().into()),
-            ("size", i64::try_from(size).unwrap_or(i64::MAX).into()),
+            ("size", size.cast_signed().into()),
         ];
-        if executable {
-            members.push(("executable", true.into()));
-        }
+        members.extend(executable.then_some(("executable", true.into())));
         self.0.push(Value::object(members));
     }
 }

@@ -16,7 +16,7 @@ pub mod conditions;
 pub mod ledger;
 pub mod recorded;
 pub mod second_site;
-pub mod second_store;
+mod second_store;
 pub mod witnesses;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -31,10 +31,10 @@ use cairn_core::tree::Name;
 
 use crate::diff::{self, Difference, Known, Side};
 use crate::drivers;
+use crate::engine::reproduced::note_difference;
 pub use crate::engine::reproduced::{differed, reproduced, reproduced_key};
 use crate::engine::{Built, Engine};
 use crate::error::Error;
-use crate::record::BuildRecord;
 pub use conditions::Same;
 
 /// Builds packages a second time.
@@ -97,128 +97,91 @@ pub enum ReproduceError {
     Io { path: PathBuf, source: io::Error },
 }
 
-impl Engine {
-    /// Builds `targets`, then once more with each witness, and compares.
-    ///
-    /// Packages that the targets need are built again only if `everything`; otherwise
-    /// their images are handed over. `told` is called before each comparison.
-    ///
-    /// # Errors
-    ///
-    /// A build that fails, a witness's store in use. A difference is no error but
-    /// [`Reproduced::differences`].
-    pub fn reproduce(
-        &self,
-        targets: &[Name],
-        everything: bool,
-        witnesses: &mut [&mut dyn Witness],
-        told: &mut dyn FnMut(&Name),
-    ) -> Result<Vec<Reproduced>, ReproduceError> {
-        // A pulled image stands without its inputs, but building it again takes them.
-        let inputs = if everything { Vec::new() } else { self.inputs(targets) };
-        let first = self.build(&[targets, &inputs].concat())?;
-        let again = |built: &&Arc<Built>| everything || targets.contains(&built.record.name);
-        let (again, given): (Vec<_>, Vec<_>) = first.iter().partition(again);
-        let names: Vec<Name> = again.iter().map(|built| built.record.name.clone()).collect();
-        let mut results = Vec::new();
-        for witness in witnesses {
-            self.hand_over(&given, &names, *witness)?;
-            results.extend(self.ask(*witness, &again, &names, told)?);
-        }
-        for built in &again {
-            self.note(built, &results)?;
-        }
-        Ok(results)
+/// Builds `targets`, then once more with the witness, and compares.
+///
+/// Packages that the targets need are built again only if `everything`; otherwise
+/// their images are handed over. `told` is called before each comparison.
+///
+/// # Errors
+///
+/// A build that fails, a witness's store in use. A difference is no error but
+/// [`Reproduced::differences`].
+pub fn reproduce(
+    engine: &Engine,
+    targets: &[Name],
+    everything: bool,
+    witness: &mut dyn Witness,
+    told: &mut dyn FnMut(&Name),
+) -> Result<Vec<Reproduced>, ReproduceError> {
+    // A pulled image stands without its inputs, but building it again takes them.
+    let inputs = if everything { Vec::new() } else { inputs(engine, targets) };
+    let first = engine.build(&[targets, &inputs].concat())?;
+    let (again, given): (Vec<_>, Vec<_>) =
+        first.into_iter().partition(|built| everything || targets.contains(&built.record.name));
+    let names: Vec<Name> = again.iter().map(|built| built.record.name.clone()).collect();
+    second_store::hand_over(engine, &given, &names, witness)?;
+    let images = witness.build(&names);
+    let failed = |problem| ReproduceError::Witness { witness: witness.name(), problem };
+    let (images, mut results) = (images.map_err(failed)?, Vec::new());
+    for (name, built) in names.iter().zip(again) {
+        told(name);
+        let second = images.get(name).ok_or_else(|| failed(format!("it reported no result for {name}")))?;
+        results.push(compare(engine, built, *second, witness)?);
     }
+    results.iter().try_for_each(|result| note(&engine.store, result))?;
+    Ok(results)
+}
 
-    /// The packages that the definitions of `targets` name.
-    pub fn inputs(&self, targets: &[Name]) -> Vec<Name> {
-        let packages = targets.iter().filter_map(|name| self.tree.packages.get(name));
-        packages
-            .flat_map(|package| package.dependencies())
-            .cloned()
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .collect()
-    }
+/// The packages that the definitions of `targets` name.
+pub fn inputs(engine: &Engine, targets: &[Name]) -> Vec<Name> {
+    let packages = targets.iter().filter_map(|name| engine.tree.packages.get(name));
+    packages
+        .flat_map(|package| package.dependencies())
+        .cloned()
+        .collect::<BTreeSet<_>>()
+        .into_iter()
+        .collect()
+}
 
-    /// Lets one witness build, and compares.
-    fn ask(
-        &self,
-        witness: &mut dyn Witness,
-        again: &[&Arc<Built>],
-        names: &[Name],
-        told: &mut dyn FnMut(&Name),
-    ) -> Result<Vec<Reproduced>, ReproduceError> {
-        let images = witness.build(names);
-        let failed = |problem| ReproduceError::Witness { witness: witness.name(), problem };
-        let images = images.map_err(failed)?;
-        let compare = |built: &&Arc<Built>| {
-            let name = &built.record.name;
-            told(name);
-            let second =
-                images.get(name).ok_or_else(|| failed(format!("it reported no result for {name}")))?;
-            self.compare(built, *second, witness)
-        };
-        again.iter().map(compare).collect()
+/// Remembers whether a package was reproduced: every witness, now and earlier, must have got its image.
+fn note(store: &store::Store, result: &Reproduced) -> Result<(), store::Error> {
+    let record = &result.first.record;
+    if differed(store, record)?.is_some() {
+        return Ok(());
     }
+    if !result.is_equal() {
+        return note_difference(store, record, result.second);
+    }
+    let earlier = reproduced(store, record)?.unwrap_or_default();
+    // Keep the other engines that confirmed it before.
+    let others = earlier.split("; ").filter(|who| who.starts_with("by ") && *who != result.witness);
+    store.put_text(&reproduced_key(record), others.fold(result.witness.clone(), |all, who| all + "; " + who))
+}
 
-    /// Remembers whether a package was reproduced: every witness, now and earlier, must have got its image.
-    fn note(&self, built: &Built, results: &[Reproduced]) -> Result<(), ReproduceError> {
-        let of_it = |result: &&Reproduced| result.first.record.name == built.record.name;
-        let (equal, different): (Vec<_>, Vec<_>) =
-            results.iter().filter(of_it).partition(|result| result.is_equal());
-        if differed(&self.store, &built.record)?.is_some() {
-            return Ok(());
-        }
-        if let Some(result) = different.first() {
-            self.note_difference(&built.record, result.second)?;
-        } else if !equal.is_empty() {
-            let earlier = self.reproduced(&built.record)?.unwrap_or_default();
-            let mut seen: Vec<&str> = equal.iter().map(|result| result.witness.as_str()).collect();
-            // Keep the other engines that confirmed it before.
-            let others: Vec<&str> =
-                earlier.split("; ").filter(|who| who.starts_with("by ") && !seen.contains(who)).collect();
-            seen.extend(others);
-            self.store.put_step(&reproduced_key(&built.record), seen.join("; ").as_bytes())?;
-        }
-        Ok(())
-    }
+/// Why no other engine can be asked to build `name`, if none can. What it needs is built.
+fn refusal(engine: &Engine, name: &Name) -> Result<Option<String>, Error> {
+    let refused = drivers::refuses(&engine.tree.packages[name], &engine.plan_of(name)?, &engine.store);
+    refused.map_err(|source| Error::Foreign { package: name.clone(), source: Box::new(source) })
+}
 
-    /// Why no other engine can be asked to build `name`, if none can. What it needs is built.
-    pub fn refusal(&self, name: &Name) -> Result<Option<String>, Error> {
-        let plan = self.plan_of(name)?;
-        let refused = drivers::refuses(&self.tree.packages[name], &plan, &self.store);
-        refused.map_err(|source| Error::Foreign { package: name.clone(), source: Box::new(source) })
+fn compare(
+    engine: &Engine,
+    first: Arc<Built>,
+    second: Digest,
+    witness: &dyn Witness,
+) -> Result<Reproduced, ReproduceError> {
+    let mut differences = Vec::new();
+    if first.record.image != second {
+        let (ours, blobs) = (engine.image(&first.record.image)?, witness.home().join("blobs/sha256"));
+        let theirs = read_image(&blobs, &second).map_err(|problem| ReproduceError::Image {
+            witness: witness.name(),
+            image: second,
+            problem,
+        })?;
+        let ours = Side { image: &ours, blobs: &engine.store.blobs() };
+        differences = diff::images(ours, Side { image: &theirs, blobs: &blobs }, &witness.known())?;
     }
-
-    /// Who has reproduced this build on this machine, if anybody has.
-    pub fn reproduced(&self, record: &BuildRecord) -> Result<Option<String>, store::Error> {
-        reproduced(&self.store, record)
-    }
-
-    fn compare(
-        &self,
-        built: &Arc<Built>,
-        second: Digest,
-        witness: &dyn Witness,
-    ) -> Result<Reproduced, ReproduceError> {
-        let mut result =
-            Reproduced { witness: witness.name(), first: built.clone(), second, differences: Vec::new() };
-        if !result.is_equal() {
-            let ours = self.image(&built.record.image)?;
-            let blobs = witness.home().join("blobs/sha256");
-            let theirs = read_image(&blobs, &second).map_err(|problem| ReproduceError::Image {
-                witness: witness.name(),
-                image: second,
-                problem,
-            })?;
-            let own = self.store.home().join("blobs/sha256");
-            let sides = (Side { image: &ours, blobs: &own }, Side { image: &theirs, blobs: &blobs });
-            result.differences = diff::images(sides.0, sides.1, &witness.known())?;
-        }
-        Ok(result)
-    }
+    Ok(Reproduced { witness: witness.name(), first, second, differences })
 }
 
 /// Reads the documents of an image from a directory of blobs, their digests checked.

@@ -58,7 +58,7 @@ impl Secrets {
         &self,
         mounts: &[SecretMount],
         request: &mut sandbox::Request,
-    ) -> std::result::Result<(), Error> {
+    ) -> Result<(), Error> {
         for SecretMount { id, target, env, required, mode, owner } in mounts.iter().cloned() {
             let value = match self.0.get(&id) {
                 Some(value) => value,

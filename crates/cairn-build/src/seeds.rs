@@ -40,6 +40,9 @@ pub struct Opaque {
 }
 
 impl Opaque {
+    fn new(place: &str, digest: Option<Digest>, what: &str, kind: Use) -> Opaque {
+        Opaque { place: place.to_owned(), bytes: None, digest, what: what.to_owned(), kind }
+    }
     pub fn is_seed(&self) -> bool {
         self.digest.is_some_and(|digest| digest.hex() == SEED)
     }
@@ -96,13 +99,7 @@ impl Ancestry {
             self.add(below(amd64, &[name])?);
         }
         let what = format!("Debian's {}, which runs every step unless an ARM machine builds", emulator::NAME);
-        self.found.push(Opaque {
-            place: EMULATOR.to_owned(),
-            bytes: None,
-            digest: Some(emulator::checksum()),
-            what,
-            kind: Use::Read,
-        });
+        self.found.push(Opaque::new(EMULATOR, Some(emulator::checksum()), &what, Use::Read));
         Ok(())
     }
 
@@ -142,14 +139,7 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
     for (name, digest) in
         package.pins().filter(|(name, _)| !package.is_lock(name) && cross_package(name).is_none())
     {
-        let what = "opaque: an image from outside the tree".to_owned();
-        found.push(Opaque {
-            place: name.to_owned(),
-            bytes: None,
-            digest: Some(digest),
-            what,
-            kind: Use::Code,
-        });
+        found.push(Opaque::new(name, Some(digest), "opaque: an image from outside the tree", Use::Code));
     }
     found.extend(in_sources(package)?);
     Ok(found)
@@ -158,12 +148,8 @@ fn opaque(package: &Package) -> Result<Vec<Opaque>> {
 /// What the build uses of the package's sources that is not source.
 fn in_sources(package: &Package) -> Result<Vec<Opaque>> {
     let lines = list::of(package)?;
-    let found = |paths: &str, what: &str, kind| Opaque {
-        place: format!("{}, in its sources: {paths}", package.name),
-        bytes: None,
-        digest: None,
-        what: what.to_owned(),
-        kind,
+    let found = |paths: &str, what: &str, kind| {
+        Opaque::new(&format!("{}, in its sources: {paths}", package.name), None, what, kind)
     };
     let mut all = Vec::new();
     for line in &lines {

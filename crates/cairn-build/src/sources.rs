@@ -54,7 +54,5 @@ impl Sources for NoSources {
 /// Where the store keeps what `cairn lint` found in a source. `gc` keeps it as long as the source.
 pub fn scan_key(checksum: &Digest) -> Digest {
     // The number changes with what the scanner finds.
-    let mut key = crate::steps::Key::new(concat!("opaque 3 ", env!("CARGO_PKG_VERSION")));
-    key.bytes(checksum.as_bytes());
-    key.finish()
+    crate::steps::Key::of(concat!("opaque 3 ", env!("CARGO_PKG_VERSION")), checksum)
 }

@@ -57,21 +57,18 @@ impl Record {
     pub fn decode(bytes: &[u8]) -> Option<Self> {
         let text = std::str::from_utf8(bytes).ok()?.strip_suffix('\n')?;
         let mut lines = text.split('\n').peekable();
-        let (tree, kind) = lines.next()?.strip_prefix("tree ")?.split_once(' ')?;
-        let layer = match lines.next_if(|line| line.starts_with("layer ")) {
+        let mut next = |start| lines.next_if(|line| line.starts_with(start))?.strip_prefix(start);
+        let (tree, kind) = next("tree ")?.split_once(' ')?;
+        let layer = match next("layer ") {
             None => None,
             Some(line) => {
-                let (digest, size) = line.strip_prefix("layer ")?.split_once(' ')?;
+                let (digest, size) = line.split_once(' ')?;
                 Some((digest.parse().ok()?, size.parse().ok()?))
             }
         };
-        let by = lines.next_if(|line| line.starts_with("by ")).and_then(|line| line.strip_prefix("by "));
-        let lineage = by.map_or(Lineage::Unknown, Lineage::parse);
-        let cpu_seconds = match lines.next_if(|line| line.starts_with("cpu ")) {
-            None => None,
-            Some(line) => Some(line.strip_prefix("cpu ")?.parse().ok()?),
-        };
-        let seconds = lines.next()?.strip_prefix("seconds ")?.parse().ok()?;
+        let lineage = next("by ").map_or(Lineage::Unknown, Lineage::parse);
+        let cpu_seconds = next("cpu ").map(str::parse).transpose().ok()?;
+        let seconds = next("seconds ")?.parse().ok()?;
         let plain = match kind {
             "plain" => true,
             "removes" => false,

@@ -40,7 +40,7 @@ fn start(area: &Area) -> Child {
 }
 
 fn assert_sound(area: &Area) {
-    let problems = Store::open(&area.home()).expect("it opens").verify().expect("it can be read");
+    let problems = Store::open(&area.home()).expect("it opens").examine().expect("it can be read").problems;
     assert!(problems.is_empty(), "{problems:?}");
 }
 
@@ -118,7 +118,7 @@ fn a_full_disk_is_named_and_the_store_is_sound_afterwards() {
     let (result, _) = area.build("core/large");
     let error = result.expect_err("25 MB do not fit into 8");
     let (text, hint) = (error.to_string(), error.hint().unwrap_or_default());
-    let problems = Store::open(&home).expect("it opens").verify().expect("it can be read");
+    let problems = Store::open(&home).expect("it opens").examine().expect("it can be read").problems;
     let unmounted = Command::new("umount").arg(&home).status();
     assert!(unmounted.expect("umount runs").success());
     assert!(text.contains("No space left on device"), "{text}");
@@ -178,5 +178,8 @@ fn collect(area: &Area) {
     store.exclude(|| {}).expect("everybody else ends");
     let roots = engine.roots().unwrap_or_else(|error| panic!("{error}"));
     drop(engine);
-    std::sync::Arc::into_inner(store).expect("the only one").gc(&roots).expect("writable");
+    std::sync::Arc::into_inner(store)
+        .expect("the only one")
+        .collect(&cairn_core::store::GcRoots { roots, ..Default::default() }, false, &|_: &str| {})
+        .expect("writable");
 }

@@ -132,7 +132,7 @@ fn person() {
     let open = |words: &[&str]| {
         let terminal = File::options().read(true).write(true).open("/dev/tty").expect("script made it");
         let words: Vec<String> = words.iter().map(|word| (*word).to_owned()).collect();
-        shell.open(&words, Streams::Terminal(terminal)).expect("it starts").status
+        shell.open(&words, Streams::Terminal(terminal)).expect("it starts")
     };
     let words = ["/tool", "holds", "/before", "1", ",", "write", "/mine", "1", ",", "say", "seen"];
     assert_eq!(open(&words), Status::Exit(0));

@@ -223,7 +223,7 @@ fn every_history_gives_the_images_of_an_empty_store() {
         history.record();
         (0..ACTIONS).for_each(|_| history.act());
         history.build(&history.area.engine().0, &[0, 1, 2, 3].map(name), false);
-        assert_eq!(history.area.store().verify().expect("readable"), []);
+        assert_eq!(history.area.store().examine().expect("readable").problems, []);
         assert_eq!(fs::read_dir(history.area.home().join("tmp")).expect("it is there").count(), 0);
     }
     println!("{histories} histories: {counts:?}");

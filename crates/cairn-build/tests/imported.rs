@@ -72,7 +72,10 @@ fn a_pulled_image_is_enough_to_build_on_until_something_below_it_changes() {
     assert!(engine.finished(&name("core/middle")).expect("readable").is_some());
     let roots = engine.roots().expect("readable");
     drop(engine);
-    Arc::into_inner(area.store()).expect("nobody else has it").gc(&roots).expect("writable");
+    Arc::into_inner(area.store())
+        .expect("nobody else has it")
+        .collect(&cairn_core::store::GcRoots { roots, ..Default::default() }, false, &|_: &str| {})
+        .expect("writable");
     assert!(area.image("core/high").1.built().is_empty(), "gc keeps it, and what was built on it");
     file(&area, "core/low", "", "lower");
     assert_eq!(area.image("core/high").1.built(), ["core/low", "core/middle", "core/high"]);

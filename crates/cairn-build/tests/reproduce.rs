@@ -51,7 +51,7 @@ fn reproduce(area: &Area, name: &str, everything: bool) -> Vec<Reproduced> {
         ..Options::default()
     };
     let mut again = Inside { engine: &engine, home: area.0.join("again"), options };
-    let results = engine.reproduce(&[name], everything, &mut [&mut again], &mut |_| {});
+    let results = cairn_build::reproduce::reproduce(&engine, &[name], everything, &mut again, &mut |_| {});
     results.unwrap_or_else(|error| panic!("{error}"))
 }
 

@@ -8,6 +8,7 @@
 
 use crate::date::{self, Date};
 use crate::failure::{Failure, Result, doing};
+use crate::text::table_lines;
 use crate::tree::{Name, read_text};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -60,9 +61,8 @@ impl Branches {
 
     pub fn parse(text: &str) -> Result<Branches> {
         let mut table = Branches::default();
-        let lines = text.lines().map(str::trim).zip(1..);
-        for (line, number) in lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')) {
-            table.add_row(line).map_err(|why| {
+        for (line, number) in table_lines(text) {
+            table.add_row(line.trim()).map_err(|why| {
                 Failure::failed(format!("{FILE}:{number}: {why}"))
                     .hint("correct the line; docs/guides/updating.md describes its fields")
             })?;
@@ -70,7 +70,7 @@ impl Branches {
         Ok(table)
     }
 
-    fn add_row(&mut self, line: &str) -> std::result::Result<(), String> {
+    fn add_row(&mut self, line: &str) -> Result<(), String> {
         let [packages, updates, branches] = Vec::from_iter(line.split('\t'))[..] else {
             return Err("expected three fields, separated by tabs".to_owned());
         };

@@ -16,11 +16,15 @@
 
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
-use std::io::{self, Write};
+use std::fs::{self};
+use std::io::{self};
 use std::path::{Path, PathBuf};
 
+use crate::atomic;
 use crate::digest::Digest;
+use crate::disk;
+use crate::disk::file_name;
+use crate::disk::if_present;
 use crate::text;
 use crate::tree::{self, Name};
 
@@ -44,7 +48,6 @@ pub struct Digests {
 
 /// Why the directory could not be read or written.
 #[derive(Debug, thiserror::Error)]
-#[allow(missing_docs, reason = "the messages say it")]
 pub enum Error {
     #[error("{path}:{line}: {why}; expected `SHA256 NAME VERSION`, sorted by name")]
     Line { path: PathBuf, line: usize, why: &'static str },
@@ -59,17 +62,11 @@ impl Digests {
     pub fn load(directory: &Path) -> Result<Self, Error> {
         let mut digests = Self { directory: directory.to_owned(), ..Self::default() };
         let failed = |source| Error::Io { path: directory.to_owned(), source };
-        let listing = match fs::read_dir(directory) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(digests),
-            listing => listing.map_err(failed)?,
-        };
-        for file in listing {
-            let file = file.map_err(failed)?.file_name();
-            let Some(name) = file.to_str().filter(|name| !name.starts_with('.')) else { continue };
-            if let Some(group) = name.strip_suffix(".txt")
+        for path in if_present(disk::list(directory)).map_err(failed)?.unwrap_or_default() {
+            let name = file_name(&path);
+            if let Some(group) = name.strip_suffix(".txt").filter(|_| !name.starts_with('.'))
                 && let Some(text) = tree::read_text(directory, name)?
             {
-                let path = directory.join(name);
                 digests.parse(group, &text).map_err(|(line, why)| Error::Line { path, line, why })?;
             }
         }
@@ -148,17 +145,7 @@ impl Digests {
             return Ok(());
         }
         fs::create_dir_all(&self.directory).map_err(failed)?;
-        let new = self.directory.join(format!(".{group}.txt.{}", std::process::id()));
-        let write = || -> io::Result<()> {
-            let mut file = File::create(&new)?;
-            file.write_all(text.as_bytes())?;
-            file.sync_all()?;
-            fs::rename(&new, &path)
-        };
-        write().map_err(|error| {
-            let _ = fs::remove_file(&new);
-            failed(error)
-        })
+        atomic::replace(&path, text.as_bytes()).map_err(failed)
     }
 }
 

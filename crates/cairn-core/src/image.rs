@@ -21,7 +21,7 @@ use crate::digest::Digest;
 
 pub use read::{Error, MAX_DOCUMENT, MAX_LAYERS, config_of, read, read_foreign_config};
 pub(crate) use write::platform;
-pub use write::{Assembled, assemble, assemble_on, index};
+pub use write::{Assembled, assemble, assemble_on};
 
 pub use crate::index::MANIFEST_TYPE;
 /// Media type of a config.

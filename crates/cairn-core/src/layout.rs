@@ -16,23 +16,24 @@
 mod gzip;
 mod import;
 
-pub use import::import;
+pub use import::{import, import_with};
 
 pub use crate::name::tag;
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
-use crate::digest::{Digest, Hasher};
+use crate::digest::Digest;
+use crate::digest::Hashing;
 use crate::image::{self, CREATED, Image, MANIFEST_TYPE};
 use crate::index::{Descriptor, Index, REFERENCE};
 use crate::json::Value;
 use crate::reference::{is_host, split_tag};
 use crate::store::{self, Store};
-use crate::tar::{Entry, Kind, WriteError, Writer};
+use crate::tar::{Entry, WriteError, Writer};
 
 /// Why images cannot be exported.
 #[derive(Debug, thiserror::Error)]
@@ -51,7 +52,7 @@ pub enum Error {
     Tar(#[from] WriteError),
     #[error("cannot write the archive: {0}")]
     Write(#[from] io::Error),
-    #[error("cannot read {path}: {source}", path = path.display())]
+    #[error("cannot read {path}: {source}")]
     Read { path: PathBuf, source: io::Error },
 }
 
@@ -90,14 +91,25 @@ fn write_tar<W: Write>(
     out: W,
 ) -> Result<W, Error> {
     let mut writer = Writer::new(out);
-    add_directory(&mut writer, "blobs")?;
-    add_directory(&mut writer, "blobs/sha256")?;
-    for (digest, size) in blobs(named.values()) {
-        copy_blob(store, &mut writer, &digest, size)?;
+    for path in ["blobs", "blobs/sha256"] {
+        writer.append(&Entry::directory(path), &mut io::empty())?;
     }
-    document(&mut writer, "index.json", &index(named))?;
-    document(&mut writer, "manifest.json", &docker_manifest(named, tags))?;
-    document(&mut writer, "oci-layout", &version())?;
+    for (digest, size) in blobs(named.values()) {
+        let mut reader = Hashing::new(store.open_unverified(&digest)?);
+        writer.append(&Entry::file(blob_path(&digest), size), &mut reader)?;
+        let (got, _) = reader.hasher.finish();
+        if got != digest {
+            return Err(Error::Damaged { digest, got });
+        }
+    }
+    for (path, document) in [
+        ("index.json", index(named)),
+        ("manifest.json", docker_manifest(named, tags)),
+        ("oci-layout", version()),
+    ] {
+        let text = document.compact();
+        writer.append(&Entry::file(path, text.len() as u64), &mut text.as_bytes())?;
+    }
     Ok(writer.finish()?)
 }
 
@@ -165,11 +177,10 @@ impl ImageName {
                 _ => repository.to_owned(),
             };
         let component = |part: &str| {
-            let plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
-            let inner = |byte: u8| plain(byte) || matches!(byte, b'.' | b'_' | b'-');
-            part.bytes().all(inner)
-                && part.bytes().next().is_some_and(plain)
-                && part.bytes().last().is_some_and(plain)
+            let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit();
+            part.starts_with(plain)
+                && part.ends_with(plain)
+                && part.chars().all(|c| plain(c) || "._-".contains(c))
         };
         let tag_ok = (1..=128).contains(&tag.len())
             && tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte))
@@ -252,46 +263,6 @@ fn docker_manifest(images: &BTreeMap<ImageName, Loaded>, tags: Tags) -> Value {
         ])
     });
     Value::Array(entries.collect())
-}
-
-fn add_directory<W: Write>(writer: &mut Writer<W>, path: &str) -> Result<(), Error> {
-    let entry = Entry { path: path.into(), kind: Kind::Dir, mode: 0o755, uid: 0, gid: 0 };
-    Ok(writer.append(&entry, &mut io::empty())?)
-}
-
-fn document<W: Write>(writer: &mut Writer<W>, path: &str, value: &Value) -> Result<(), Error> {
-    let text = value.compact();
-    Ok(writer.append(&file(path, text.len() as u64), &mut text.as_bytes())?)
-}
-
-fn file(path: &str, size: u64) -> Entry {
-    Entry { path: path.into(), kind: Kind::File { size }, mode: 0o644, uid: 0, gid: 0 }
-}
-
-fn copy_blob<W: Write>(
-    store: &Store,
-    writer: &mut Writer<W>,
-    digest: &Digest,
-    size: u64,
-) -> Result<(), Error> {
-    let mut reader = Hashing { inner: store.open_unverified(digest)?, hasher: Hasher::new() };
-    writer.append(&file(&blob_path(digest), size), &mut reader)?;
-    let (got, _) = reader.hasher.finish();
-    if got == *digest { Ok(()) } else { Err(Error::Damaged { digest: *digest, got }) }
-}
-
-/// Hashes what is read through it.
-struct Hashing<R> {
-    inner: R,
-    hasher: Hasher,
-}
-
-impl<R: Read> Read for Hashing<R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.inner.read(buffer)?;
-        self.hasher.update(&buffer[..read]);
-        Ok(read)
-    }
 }
 
 /// Fails if [`export`] would not take this name.

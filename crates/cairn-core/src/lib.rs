@@ -9,10 +9,11 @@
 pub mod branches;
 pub mod containerfile;
 pub mod digests;
+pub mod disk;
 pub mod graph;
 pub mod image;
 pub mod layout;
-mod path;
+pub mod path;
 pub mod plan;
 pub mod ports;
 pub mod store;

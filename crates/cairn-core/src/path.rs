@@ -1,7 +1,7 @@
 //! Paths as BuildKit spells them, by their text alone.
 
 /// The shortest path that means the same, as Go's `path.Clean`; `.` for nothing.
-pub(crate) fn clean(path: &str) -> String {
+pub fn clean(path: &str) -> String {
     let rooted = path.starts_with('/');
     let mut parts: Vec<&str> = Vec::new();
     for part in path.split('/') {
@@ -32,6 +32,14 @@ pub(crate) fn join(dir: &str, path: &str) -> String {
     match path.starts_with('/') {
         true => clean(path),
         false => absolute(&format!("{dir}/{path}")),
+    }
+}
+
+/// A path of a layer, parted into its directory and its last name.
+pub fn split(path: &[u8]) -> (&[u8], &[u8]) {
+    match path.iter().rposition(|byte| *byte == b'/') {
+        Some(slash) => (&path[..slash], &path[slash + 1..]),
+        None => (b"", path),
     }
 }
 

@@ -45,7 +45,6 @@ pub struct Plan {
 
 /// A variable without a value, and where it was used.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
 pub struct Undefined {
     pub span: Span,
     pub name: String,
@@ -117,7 +116,6 @@ pub struct Step {
 
 /// The four things that change files.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "each type says it")]
 pub enum Op {
     Run(Run),
     Copy(Copy),
@@ -191,8 +189,6 @@ pub enum MountKind {
         from: Option<CopyFrom>,
         /// Absolute path in `from`.
         source: String,
-        /// How concurrent steps share it.
-        sharing: Sharing,
         /// Permissions of the directory, 0755 unless given.
         mode: u32,
         /// Its owner, 0 unless given.
@@ -205,16 +201,6 @@ pub enum MountKind {
         /// Limit in bytes.
         size: Option<u64>,
     },
-}
-
-/// `sharing=` of a cache mount.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names are BuildKit's")]
-pub enum Sharing {
-    #[default]
-    Shared,
-    Private,
-    Locked,
 }
 
 /// `COPY`, and `ADD` of local files.
@@ -288,7 +274,6 @@ pub enum SourceUrl {
         path: String,
     },
     /// `${CRATES_MIRROR}/…` and its like: a path below whatever mirror the registry's client uses.
-    #[allow(missing_docs, reason = "the names say it")]
     Registry { registry: Registry, path: String },
 }
 
@@ -314,7 +299,6 @@ pub struct Mkdir {
 
 /// A file whose content stands in the recipe.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[allow(missing_docs, reason = "the names say it")]
 pub struct InlineFile {
     pub name: String,
     pub data: Vec<u8>,

@@ -54,6 +54,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use crate::digest::Digest;
+use crate::disk;
+use crate::disk::file_name;
+use crate::disk::if_present;
 use crate::tar;
 
 pub use blob::BlobWriter;
@@ -69,29 +72,29 @@ pub use verify::{Examined, Problem};
 /// Why the store cannot do what was asked.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
-    #[error("cannot {action} {path}: {source}", path = path.display())]
+    #[error("cannot {action} {path}: {source}")]
     Io { action: &'static str, path: PathBuf, source: io::Error },
     #[error("{digest} is not in the store")]
     Missing { digest: Digest },
-    #[error("{path} is damaged: its content is {got}. Run cairn fsck --delete, then repeat this command", path = path.display())]
+    #[error("{path} is damaged: its content is {got}. Run cairn fsck --delete, then repeat this command")]
     Damaged { path: PathBuf, got: Digest },
     #[error("expected {expected}, got {got}")]
     WrongDigest { expected: Digest, got: Digest },
     #[error("{digest} has {size} bytes, more than {limit}")]
     TooLong { digest: Digest, size: u64, limit: u64 },
-    #[error("{path}: a store made by {found} cannot be used by {wanted}", path = path.display())]
+    #[error("{path}: a store made by {found} cannot be used by {wanted}")]
     Mode { path: PathBuf, found: String, wanted: &'static str },
-    #[error("{path} belongs to {}, not to you", private::user(*owner), path = path.display())]
+    #[error("{path} belongs to {}, not to you", private::user(*owner))]
     Owner { path: PathBuf, owner: u32 },
-    #[error("{path} was written by a newer cairn", path = path.display())]
+    #[error("{path} was written by a newer cairn")]
     Newer { path: PathBuf },
-    #[error("{path} must be upgraded, but an older cairn is using it; wait until that has ended", path = path.display())]
+    #[error("{path} must be upgraded, but an older cairn is using it; wait until that has ended")]
     Older { path: PathBuf },
-    #[error("{path}: malformed record of owners", path = path.display())]
+    #[error("{path}: malformed record of owners")]
     Owners { path: PathBuf },
     #[error("layer {digest}: {source}")]
     Layer { digest: Digest, source: tar::ExtractError },
-    #[error("{path}: {source}", path = path.display())]
+    #[error("{path}: {source}")]
     Tree { path: PathBuf, source: tar::WalkError },
 }
 
@@ -114,7 +117,7 @@ impl Error {
     }
 }
 
-type Result<T> = std::result::Result<T, Error>;
+type Result<T, E = Error> = std::result::Result<T, E>;
 
 /// What every store has.
 const DIRS: [&str; 9] =
@@ -177,6 +180,11 @@ impl Store {
         self.home.join("logs")
     }
 
+    /// Where blobs are kept, each under its hash. What is read there is unverified.
+    pub fn blobs(&self) -> PathBuf {
+        self.home.join("blobs/sha256")
+    }
+
     /// Takes the lock `name` (letters, digits, `-`), waiting for whoever holds it.
     pub fn lock(&self, name: &str, lock: Lock) -> Result<Guard> {
         debug_assert!(name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-'));
@@ -205,25 +213,50 @@ impl Store {
 fn check_mode(home: &Path, root: bool) -> Result<()> {
     let wanted = if root { "root" } else { "user" };
     let path = home.join("mode");
-    match fs::read_to_string(&path) {
-        Ok(found) if found.trim() == wanted => Ok(()),
-        // An empty one is what a crash of the machine leaves of a new store.
-        Ok(found) if !found.trim_matches(['\0', '\n']).is_empty() => {
-            Err(Error::Mode { path, found: found.trim().to_owned(), wanted })
-        }
-        Err(source) if source.kind() != io::ErrorKind::NotFound => {
-            Err(Error::Io { action: "read", path, source })
-        }
-        _ => {
-            let temporary = home.join(format!("tmp/mode-{}", std::process::id()));
-            fs::write(&temporary, format!("{wanted}\n")).map_err(at("write", &temporary))?;
-            fs::rename(&temporary, &path).map_err(at("write", &path))
-        }
+    let found = if_present(fs::read_to_string(&path)).map_err(at("read", &path))?.unwrap_or_default();
+    // An empty one is what a crash of the machine leaves of a new store.
+    if found.trim_matches(['\0', '\n']).is_empty() {
+        return write_through(
+            &home.join(format!("tmp/mode-{}", std::process::id())),
+            &path,
+            format!("{wanted}\n").as_bytes(),
+        );
+    }
+    if found.trim() == wanted {
+        Ok(())
+    } else {
+        Err(Error::Mode { path, found: found.trim().to_owned(), wanted })
     }
 }
 
-fn at<'a>(action: &'static str, path: &'a Path) -> impl FnOnce(io::Error) -> Error + 'a {
-    move |source| Error::Io { action, path: path.to_owned(), source }
+fn at<E: Into<io::Error>>(action: &'static str, path: &Path) -> impl FnOnce(E) -> Error {
+    move |source| Error::Io { action, path: path.to_owned(), source: source.into() }
+}
+
+/// Writes a file that is there whole or not at all.
+fn write_through(temporary: &Path, path: &Path, bytes: &[u8]) -> Result<()> {
+    fs::write(temporary, bytes).map_err(at("write", temporary))?;
+    fs::rename(temporary, path).map_err(at("write", path))
+}
+
+/// The content of a file, if there is one.
+fn read(path: &Path) -> Result<Option<Vec<u8>>> {
+    if_present(fs::read(path)).map_err(at("read", path))
+}
+
+/// The entries of `dir`, sorted.
+fn list(dir: &Path) -> Result<Vec<PathBuf>> {
+    disk::list(dir).map_err(at("list", dir))
+}
+
+/// Removes `path` and all below it, if there is anything.
+fn remove(path: &Path) -> Result<()> {
+    remove_all(path).map_err(at("remove", path))
+}
+
+/// The digest that a file is named by.
+fn named_digest(path: &Path) -> Option<Digest> {
+    Digest::from_hex(file_name(path)).ok()
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ pub use extract::{ExtractError, extract};
 pub use reader::{ReadError, Reader, Strictness, is_header};
 pub use rules::Violation;
 pub(crate) use walk::write_any_tree;
-pub use walk::{OWNER_XATTR, Owners, WalkError, write_dated_tree, write_tree};
+pub use walk::{OWNER_XATTR, Owners, WalkError, parse_owner, write_dated_tree, write_tree};
 pub use writer::{WriteError, Writer};
 
 /// Tar's unit: headers are one block, data is padded to whole ones.

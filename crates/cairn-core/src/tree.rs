@@ -116,6 +116,15 @@ pub enum FileKind {
     EmptyDir,
 }
 
+impl FileEntry {
+    fn of_text(path: &str, text: &str) -> Self {
+        Self {
+            path: path.to_owned(),
+            kind: FileKind::File { digest: Digest::of(text.as_bytes()), executable: false },
+        }
+    }
+}
+
 impl Package {
     pub fn platform(&self) -> Platform {
         Platform::of(&self.args)
@@ -166,13 +175,11 @@ impl Package {
 
     /// The packages of the tree it is built from, sorted.
     pub fn dependencies(&self) -> Vec<&Name> {
-        fn package(image: &ImageRef) -> Option<&Name> {
-            match image {
-                ImageRef::Package(name) => Some(name),
-                ImageRef::Digest { .. } => None,
-            }
-        }
-        self.needs.images.keys().filter_map(package).collect()
+        let packages = self.needs.images.keys().filter_map(|image| match image {
+            ImageRef::Package(name) => Some(name),
+            ImageRef::Digest { .. } => None,
+        });
+        packages.collect()
     }
 
     /// The names and digests of the images that it uses and this tree does not build, sorted.
@@ -214,13 +221,13 @@ impl Tree {
     /// Adds a package that is a pinned image and nothing else, to stand in for `name`. The error says what would be right.
     pub fn add_image(&mut self, name: &Name, image: &str) -> Result<Name, String> {
         let text = format!("FROM {}\n", crate::plan::parse_image(image)?);
-        let kind = FileKind::File { digest: Digest::of(text.as_bytes()), executable: false };
+        let containerfile = FileEntry::of_text(RECIPE, &text);
         let recipe = LazyRecipe::parse("--build-context", text).map_err(|error| error.to_string())?;
         let package = Package {
             name: format!("pinned/{}", name.flat()).parse().map_err(|error: BadName| error.to_string())?,
             needs: crate::plan::needs(&recipe, &BTreeMap::new()).map_err(|error| error.to_string())?,
             recipe,
-            containerfile: FileEntry { path: RECIPE.to_owned(), kind },
+            containerfile,
             files: Vec::new(),
             ..self.packages[name].clone()
         };

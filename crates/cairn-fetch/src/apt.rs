@@ -12,6 +12,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
+use cairn_core::text::lossy;
+
 /// Where Debian's apt package keeps the helper; it is not in `PATH`.
 pub(crate) const HELPER: &str = "/usr/lib/apt/apt-helper";
 
@@ -60,9 +62,9 @@ pub(crate) fn apt(arguments: &[&str]) -> io::Result<String> {
 pub(crate) fn run(program: &str, arguments: &[&str]) -> io::Result<String> {
     let output = Command::new(program).args(arguments).env("LC_ALL", "C").stdin(Stdio::null()).output()?;
     if output.status.success() {
-        return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
+        return Ok(lossy(&output.stdout));
     }
-    let said = String::from_utf8_lossy(&output.stderr);
+    let said = lossy(&output.stderr);
     let line = said.lines().find_map(|line| line.strip_prefix("E: ")).unwrap_or("failed without a message");
     Err(io::Error::other(format!("{program}: {line}")))
 }

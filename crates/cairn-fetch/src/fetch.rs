@@ -42,6 +42,7 @@ use cairn_core::plan::{DEBIAN_MIRROR, Registry};
 use cairn_core::report::Report;
 use cairn_core::url::{is_http, split_scheme};
 use std::collections::BTreeMap;
+use std::collections::HashSet;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -113,7 +114,7 @@ impl Fetcher {
 
     /// Takes the bytes from one of the user's directories on this machine, and says whether one had them.
     pub fn fetch_local(&self, location: &str, checksum: &Digest, into: &Path) -> bool {
-        let part = part_path(into);
+        let part = with_ending(into, ".part");
         let mut files = self.directories.iter().flat_map(|directory| files_in(directory, location, checksum));
         files.any(|file| {
             self.attempt(&file, checksum, &part, &mut |_| {}).is_ok() && fs::rename(&part, into).is_ok()
@@ -129,7 +130,7 @@ impl Fetcher {
         into: &Path,
         progress: OnProgress<'_>,
     ) -> Result<(), FetchError> {
-        let part = part_path(into);
+        let part = with_ending(into, ".part");
         let mut attempts: Vec<Attempt> = Vec::new();
         for place in self.places(location, more, checksum) {
             if place.is_snapshot() {
@@ -139,11 +140,9 @@ impl Fetcher {
                 }
                 self.reported.get_or_init(|| self.announce_snapshots());
             }
-            match self.attempt(&place, checksum, &part, progress) {
-                Ok(()) => match fs::rename(&part, into) {
-                    Ok(()) => return Ok(()),
-                    Err(error) => attempts.push(Attempt { place: place.to_string(), error: error.into() }),
-                },
+            match self.attempt(&place, checksum, &part, progress).and_then(|()| Ok(fs::rename(&part, into)?))
+            {
+                Ok(()) => return Ok(()),
                 Err(error) => attempts.push(Attempt { place: place.to_string(), error }),
             }
         }
@@ -208,13 +207,8 @@ impl Fetcher {
         places.extend(kept.map(|(base, path)| Location::parse(&debian::address(base, path), Named::ByUser)));
         places.extend(self.mirrors.directories.iter().map(|base| by_hash(base)));
         places.sort_by_key(|place| (place.is_last_resort(), place.is_snapshot()));
-        let mut seen = Vec::new();
-        places.retain(|place| {
-            !seen.contains(place) && {
-                seen.push(place.clone());
-                true
-            }
-        });
+        let mut seen = HashSet::new();
+        places.retain(|place| seen.insert(place.clone()));
         places
     }
 
@@ -253,25 +247,15 @@ impl Fetcher {
                 };
                 self.http().download(&url, *named, part, progress)
             }
-            Location::Debian(path) => self.debian(path, checksum, part, progress),
+            Location::Debian(path) => match &self.debian_mirror {
+                Some(base) => self.below(DEBIAN_MIRROR, base, path, part, progress),
+                None => debian::download(&self.apt_hosts, path, checksum, part, progress),
+            },
             Location::Registry(registry, path) => {
                 self.registry(*registry, path, Some(checksum), part, progress)
             }
             Location::Pushed(address) => pull_source(address, checksum, part),
             Location::Unknown(_) => Err(AttemptError::UnknownScheme),
-        }
-    }
-
-    fn debian(
-        &self,
-        path: &str,
-        checksum: &Digest,
-        part: &Path,
-        progress: OnProgress<'_>,
-    ) -> Result<(), AttemptError> {
-        match &self.debian_mirror {
-            Some(base) => self.below(DEBIAN_MIRROR, base, path, part, progress),
-            None => debian::download(&self.apt_hosts, path, checksum, part, progress),
         }
     }
 
@@ -305,7 +289,7 @@ fn files_in(directory: &Path, location: &str, checksum: &Digest) -> impl Iterato
 }
 
 /// One place to look in.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 enum Location {
     File(PathBuf),
     Http(String, Named),
@@ -394,22 +378,20 @@ fn file_name(location: &str) -> &str {
     location.rsplit('/').next().unwrap_or(location)
 }
 
-fn part_path(into: &Path) -> PathBuf {
-    let mut name = into.as_os_str().to_owned();
-    name.push(".part");
-    PathBuf::from(name)
+/// `path` with more at the end of its name.
+fn with_ending(path: &Path, ending: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(ending);
+    name.into()
 }
 
 fn copy_file(from: &Path, part: &Path) -> io::Result<()> {
-    let mut source = File::open(from)?;
-    let mut target = File::create(part)?;
-    io::copy(&mut source, &mut target)?;
-    Ok(())
+    io::copy(&mut File::open(from)?, &mut File::create(part)?).map(drop)
 }
 
 /// Leaves the file if its hash is right, and nothing otherwise.
 fn check(part: &Path, expected: &Digest) -> Result<(), AttemptError> {
-    let (got, _) = digest::copy(File::open(part)?, io::sink())?;
+    let got = digest::file(part)?;
     if got == *expected {
         return Ok(());
     }

@@ -1,6 +1,7 @@
 //! Running git.
 
 use crate::program::{self, Error};
+use cairn_core::text::lossy;
 use std::env;
 use std::path::Path;
 use std::process::Command;
@@ -46,6 +47,6 @@ impl Git<'_> {
 
     /// The same as text.
     pub fn text(self, arguments: &[&str]) -> Result<String, Error> {
-        Ok(String::from_utf8_lossy(&self.run(arguments)?).into_owned())
+        Ok(lossy(&self.run(arguments)?))
     }
 }

@@ -7,7 +7,7 @@ use crate::fetch::{self, AttemptError, Progress};
 use crate::skopeo;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
-use cairn_core::image::{self, MAX_DOCUMENT};
+use cairn_core::image::MAX_DOCUMENT;
 use cairn_core::layout;
 use cairn_core::report::Report;
 use cairn_core::store::{Lock, Store};
@@ -43,7 +43,7 @@ fn is_absent(problem: &str, manifest: &Digest) -> bool {
 }
 
 /// A small file of a published directory, or of its address.
-pub fn document(store: &Store, place: &str, path: &str) -> std::result::Result<Vec<u8>, String> {
+pub fn document(store: &Store, place: &str, path: &str) -> Result<Vec<u8>, String> {
     let (location, limit) = (format!("{}/{path}", place.trim_end_matches('/')), 4 * MAX_DOCUMENT as u64);
     let directory = store.tmp_dir().map_err(|e| e.to_string())?;
     let file = if is_url(place) { directory.path().join("document") } else { location.clone().into() };
@@ -57,12 +57,7 @@ pub fn document(store: &Store, place: &str, path: &str) -> std::result::Result<V
 }
 
 /// The same as [`pull`] from a single place.
-pub fn from(
-    store: &Store,
-    place: &str,
-    manifest: &Digest,
-    output: &dyn Report,
-) -> std::result::Result<u64, String> {
+pub fn from(store: &Store, place: &str, manifest: &Digest, output: &dyn Report) -> Result<u64, String> {
     let copy =
         registry::RegistryClient::at(place).map(|repository| repository.copy(store, manifest)).transpose()?;
     if copy.is_some() || !is_url(place) {
@@ -70,16 +65,11 @@ pub fn from(
         let image = layout::import(store, directory, manifest).map_err(|e| e.to_string())?;
         return Ok(image.layers.iter().map(|layer| layer.size).sum());
     }
-    let (place, limit) = (place.trim_end_matches('/'), MAX_DOCUMENT as u64);
-    let mut bytes = blob(store, place, manifest, limit, output)?;
-    let read = |digest| store.read_blob_small(digest, limit).map_err(|e| e.to_string());
-    let document = read(manifest)?;
-    let config = image::config_of(&document).map_err(|e| e.to_string())?;
-    bytes += blob(store, place, &config, limit, output)?;
-    let image = image::read(&document, &read(&config)?).map_err(|e| e.to_string())?;
-    for layer in &image.layers {
-        bytes += blob(store, place, &layer.digest, layer.size, output)?;
-    }
+    let mut bytes = 0;
+    let bring = |digest: &Digest, limit| {
+        blob(store, place.trim_end_matches('/'), digest, limit, output).map(|more| bytes += more)
+    };
+    layout::import_with(store, manifest, bring).map_err(|e| e.to_string())?;
     Ok(bytes)
 }
 
@@ -90,9 +80,9 @@ fn blob(
     digest: &Digest,
     limit: u64,
     output: &dyn Report,
-) -> std::result::Result<u64, String> {
+) -> Result<u64, Box<dyn std::error::Error>> {
     // One process downloads a blob; another that wants it waits and finds it.
-    let _lock = store.lock(&format!("pull-{}", digest.hex()), Lock::Exclusive).map_err(|e| e.to_string())?;
+    let _lock = store.lock(&format!("pull-{}", digest.hex()), Lock::Exclusive)?;
     if store.has_blob(digest) && store.open_blob(digest).is_ok() {
         return Ok(0);
     }
@@ -106,17 +96,12 @@ fn blob(
         fs::remove_file(&part).map_err(|e| format!("{}: {e}", part.display()))?;
         // The file may have changed on the server since the first part came.
         if stored.is_ok() || !resumed {
-            return stored.map_err(|e| format!("{url}: {e}"));
+            return Ok(stored.map_err(|e| format!("{url}: {e}"))?);
         }
     }
 }
 
-fn download(
-    url: &str,
-    part: &Path,
-    limit: u64,
-    output: &dyn Report,
-) -> std::result::Result<(), AttemptError> {
+fn download(url: &str, part: &Path, limit: u64, output: &dyn Report) -> Result<(), AttemptError> {
     let mut last = (Instant::now(), part.metadata().map_or(0, |meta| meta.len()));
     let mut progress = |Progress { bytes, total }: Progress| {
         let elapsed = last.0.elapsed();
@@ -141,9 +126,10 @@ fn download(
 fn decompress(store: &Store, part: &Path, digest: &Digest, limit: u64) -> io::Result<u64> {
     let compressed = File::open(part)?;
     let bytes = compressed.metadata()?.len();
-    let mut writer = store.blob_writer().map_err(io::Error::other)?;
-    io::copy(&mut GzDecoder::new(compressed).take(limit + 1), &mut writer)?;
-    writer.commit(Some(*digest)).map_err(io::Error::other)?;
+    store
+        .blob_writer()
+        .map_err(io::Error::other)?
+        .fill(GzDecoder::new(compressed).take(limit + 1), Some(*digest))?;
     Ok(bytes)
 }
 

@@ -4,6 +4,7 @@
 //! Those programs have no such options in common, so the kernel's counters stand in for them. A program is alive
 //! while it reads, writes or grows. Whatever arrives is written somewhere or held in memory.
 
+use cairn_core::disk::entries;
 use rustix::process::{Pid, Signal, kill_process};
 use std::os::unix::process::ExitStatusExt;
 use std::process::{Command, ExitStatus, Output, Stdio};
@@ -71,8 +72,8 @@ fn watch_for(
 /// A process and its descendants.
 fn family(id: i32) -> Vec<i32> {
     let mut processes = vec![id];
-    for task in fs::read_dir(format!("/proc/{id}/task")).into_iter().flatten().flatten() {
-        let children = fs::read_to_string(task.path().join("children")).unwrap_or_default();
+    for task in entries(format!("/proc/{id}/task")) {
+        let children = fs::read_to_string(task.join("children")).unwrap_or_default();
         processes.extend(children.split_whitespace().filter_map(|child| child.parse().ok()).flat_map(family));
     }
     processes

@@ -2,6 +2,7 @@
 
 use crate::limits;
 use cairn_core::failure::Failure;
+use cairn_core::text::lossy;
 use std::io;
 use std::process::{Command, Output, Stdio};
 
@@ -30,7 +31,7 @@ pub(crate) fn stdout(output: io::Result<Output>, command: &Command) -> Result<Ve
         Err(source) => Err(Error::Start { program, source }),
         Ok(output) if output.status.success() => Ok(output.stdout),
         Ok(output) => {
-            let stderr = String::from_utf8_lossy(&output.stderr).trim().to_owned();
+            let stderr = lossy(&output.stderr).trim().to_owned();
             Err(Error::Exit { program, code: output.status.code(), stdout: output.stdout, stderr })
         }
     }

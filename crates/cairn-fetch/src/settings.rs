@@ -61,11 +61,10 @@ fn read(file: &Path) -> Result<Settings> {
         Err(error) if error.kind() == ErrorKind::NotFound || !file.exists() => String::new(),
         result => result.map_err(doing(format!("read {}", file.display())))?,
     };
-    let lines = text.lines().map(str::trim).zip(1..);
     let mut settings = Settings::new();
-    for (line, number) in lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')) {
+    for (line, number) in text::table_lines(&text) {
         let invalid = || Failure::failed(format!("{}:{number}: expected NAME_MIRROR=URL", file.display()));
-        let (name, url) = parse(line).ok_or_else(invalid)?;
+        let (name, url) = parse(line.trim()).ok_or_else(invalid)?;
         settings.extend((!url.is_empty()).then(|| (name, url.to_owned())));
     }
     Ok(settings)

@@ -10,18 +10,15 @@ use std::path::Path;
 
 /// Copies a file into the store, and returns its hash.
 pub fn import(store: &Store, file: &Path) -> Result<Digest> {
-    let what = || format!("copy {} into the store", file.display());
-    let mut source = File::open(file).map_err(doing(what()))?;
-    let mut writer = store.source_writer().map_err(doing(what()))?;
-    io::copy(&mut source, &mut writer).map_err(doing(what()))?;
-    Ok(writer.commit(None).map_err(doing(what()))?.0)
+    let copy = || store.source_writer().map_err(io::Error::other)?.fill(File::open(file)?, None);
+    Ok(copy().map_err(doing(format!("copy {} into the store", file.display())))?.digest)
 }
 
 /// Stores the file that `download` writes for `location`, and returns its hash.
 pub fn import_with(
     store: &Store,
     location: &str,
-    download: impl FnOnce(&Path) -> std::result::Result<(), AttemptError>,
+    download: impl FnOnce(&Path) -> Result<(), AttemptError>,
 ) -> Result<Digest> {
     let scratch = store.tmp_dir().map_err(doing("use the store"))?;
     let file = scratch.path().join("download");

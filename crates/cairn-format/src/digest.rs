@@ -57,13 +57,7 @@ impl Digest {
 
     /// The 64 hexadecimal digits without `sha256:`.
     pub fn hex(&self) -> String {
-        const DIGITS: &[u8; 16] = b"0123456789abcdef";
-        let mut text = String::with_capacity(64);
-        for byte in self.0 {
-            text.push(DIGITS[usize::from(byte >> 4)] as char);
-            text.push(DIGITS[usize::from(byte & 15)] as char);
-        }
-        text
+        alloc::format!("{:x}", sha2::digest::Output::<Sha256>::from(self.0))
     }
 
     /// Reads exactly 64 lowercase hexadecimal digits.
@@ -72,9 +66,7 @@ impl Digest {
         let digits: &[u8; 64] = text.as_bytes().try_into().map_err(|_| refuse())?;
         let mut bytes = [0; 32];
         for (byte, pair) in bytes.iter_mut().zip(digits.chunks_exact(2)) {
-            let high = nibble(pair[0]).ok_or_else(refuse)?;
-            let low = nibble(pair[1]).ok_or_else(refuse)?;
-            *byte = high * 16 + low;
+            *byte = nibble(pair[0]).ok_or_else(refuse)? * 16 + nibble(pair[1]).ok_or_else(refuse)?;
         }
         Ok(Digest(bytes))
     }
@@ -151,18 +143,40 @@ impl Write for Hasher {
 /// Copies all of `reader` into `writer` and returns the digest and the length of
 /// what passed.
 #[cfg(feature = "std")]
-pub fn copy<R: Read, W: Write>(mut reader: R, mut writer: W) -> io::Result<(Digest, u64)> {
-    let mut hasher = Hasher::new();
-    let mut buffer = vec![0; BUFFER];
-    loop {
-        let filled = match reader.read(&mut buffer) {
-            Ok(0) => return Ok(hasher.finish()),
-            Ok(filled) => filled,
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => continue,
-            Err(error) => return Err(error),
-        };
-        hasher.update(&buffer[..filled]);
-        writer.write_all(&buffer[..filled])?;
+pub fn copy(reader: impl Read, mut writer: impl Write) -> io::Result<(Digest, u64)> {
+    let mut reader = Hashing::new(reader);
+    io::copy(&mut io::BufReader::with_capacity(BUFFER, &mut reader), &mut writer)?;
+    Ok(reader.hasher.finish())
+}
+
+/// The digest of all that `reader` gives.
+#[cfg(feature = "std")]
+pub fn read(reader: impl Read) -> io::Result<Digest> {
+    Ok(copy(reader, io::sink())?.0)
+}
+
+/// The digest of a file.
+#[cfg(feature = "std")]
+pub fn file(path: &std::path::Path) -> io::Result<Digest> {
+    read(std::fs::File::open(path)?)
+}
+
+/// Hashes what is read through it.
+pub struct Hashing<R> {
+    inner: R,
+    pub hasher: Hasher,
+}
+
+impl<R> Hashing<R> {
+    pub fn new(inner: R) -> Self {
+        Self { inner, hasher: Hasher::new() }
+    }
+}
+
+#[cfg(feature = "std")]
+impl<R: Read> Read for Hashing<R> {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        self.inner.read(buffer).inspect(|read| self.hasher.update(&buffer[..*read]))
     }
 }
 

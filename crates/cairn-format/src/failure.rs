@@ -58,7 +58,7 @@ pub struct Failure {
     pub hints: Vec<Hint>,
 }
 
-pub type Result<T> = std::result::Result<T, Failure>;
+pub type Result<T, E = Failure> = std::result::Result<T, E>;
 
 impl Failure {
     pub fn new(kind: Kind, what: impl Into<String>) -> Failure {

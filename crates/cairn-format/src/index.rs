@@ -140,14 +140,13 @@ impl Descriptor {
     }
 
     pub fn annotation(&self, key: &str) -> Option<&str> {
-        self.get("annotations")?.get(key)?.as_str()
+        self.get("annotations")?.text(key)
     }
 
     /// `None` unless it names one of our platforms.
     pub fn platform(&self) -> Option<Platform> {
         let stated = self.get("platform")?;
-        let parts = ["os", "architecture", "variant"]
-            .map(|key| stated.get(key).and_then(Value::as_str).unwrap_or_default());
+        let parts = ["os", "architecture", "variant"].map(|key| stated.text(key).unwrap_or_default());
         parts.join("/").trim_end_matches('/').parse().ok()
     }
 }

@@ -39,11 +39,6 @@ pub enum Value {
 }
 
 impl Value {
-    /// Reads one document. `bytes` is all of it.
-    pub fn parse(bytes: &[u8]) -> Result<Value, Error> {
-        parse::document(bytes)
-    }
-
     /// An object with these members, in this order.
     pub fn object<K: Into<String>>(members: impl IntoIterator<Item = (K, Value)>) -> Value {
         Value::Object(members.into_iter().map(|(key, value)| (key.into(), value)).collect())
@@ -58,6 +53,16 @@ impl Value {
     pub fn get(&self, key: &str) -> Option<&Value> {
         let members = self.as_object()?;
         members.iter().find(|(name, _)| name == key).map(|(_, value)| value)
+    }
+
+    /// The member `key`, if it is a string.
+    pub fn text(&self, key: &str) -> Option<&str> {
+        self.get(key)?.as_str()
+    }
+
+    /// The member `key`, if it is a number.
+    pub fn number(&self, key: &str) -> Option<i64> {
+        self.get(key)?.as_number()
     }
 
     pub fn as_str(&self) -> Option<&str> {
@@ -86,23 +91,6 @@ impl Value {
             Value::Object(members) => Some(members),
             _ => None,
         }
-    }
-
-    /// The document without white space, as Go's `json.Marshal` writes it.
-    pub fn compact(&self) -> String {
-        print::compact(self)
-    }
-
-    /// As [`Value::compact`], with every character that acts on a terminal or hides from a
-    /// reader as `\u…`: what a command prints. It means the same.
-    pub fn visible(&self) -> String {
-        print::visible(self)
-    }
-
-    /// The document with two-space indentation and no final newline, as Go's
-    /// `json.MarshalIndent(v, "", "  ")` writes it.
-    pub fn indented(&self) -> String {
-        print::indented(self)
     }
 }
 

@@ -211,6 +211,16 @@ pub fn quote(word: &str) -> String {
     }
 }
 
+/// Bytes as text for a message or a guess. What is not UTF-8 is replaced.
+pub fn lossy(bytes: &[u8]) -> String {
+    String::from_utf8_lossy(bytes).into_owned()
+}
+
+/// The lines of a table with their numbers, except for blank ones and comments.
+pub fn table_lines(text: &str) -> impl Iterator<Item = (&str, usize)> {
+    text.lines().zip(1..).filter(|(line, _)| line.trim_start().starts_with(|first| first != '#'))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

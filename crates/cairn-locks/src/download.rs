@@ -107,7 +107,7 @@ impl<'a> Downloader<'a> {
     ) -> Attempt<T> {
         let store = self.context.store;
         let earlier = || {
-            let digest = String::from_utf8(store.get_step(&hash.key()).ok()??).ok()?.parse().ok()?;
+            let digest = store.get_parsed(&hash.key()).ok()??;
             check(store.open_source(&digest).ok()?).ok()?
         };
         if let Some(result) = earlier() {
@@ -116,7 +116,7 @@ impl<'a> Downloader<'a> {
         self.search(wanted, None, |digest| {
             let result = check(store.open_source(&digest)?)?;
             if result.is_some() {
-                store.put_step(&hash.key(), digest.to_string().as_bytes())?;
+                store.put_text(&hash.key(), digest)?;
             }
             Ok(result)
         })

@@ -127,13 +127,6 @@ fn beside(path: &str, name: &str) -> String {
     if name.starts_with('/') || is_url(name) {
         return name.to_owned();
     }
-    let mut parts = Vec::new();
-    for part in path.split('/').chain([".."]).chain(name.split('/')) {
-        match part {
-            "" | "." => {}
-            ".." if parts.last().is_some_and(|last| *last != "..") => parts.truncate(parts.len() - 1),
-            _ => parts.push(part),
-        }
-    }
-    parts.join("/")
+    let path = cairn_core::path::clean(&format!("./{path}/../{name}"));
+    if path == "." { String::new() } else { path }
 }

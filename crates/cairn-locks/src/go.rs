@@ -6,7 +6,7 @@ mod proxies;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
-use std::io::{self, Read};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use crate::lock::Hash;
@@ -71,7 +71,7 @@ pub(super) fn add(lock: &LockFile<'_>, mut downloader: Downloader<'_>, mount: &m
             let (listing, path) = if part.extension == "zip" {
                 repack(store, file, scratch.path())?
             } else {
-                let (content, _) = digest::copy(file, io::sink())?;
+                let content = digest::read(file)?;
                 (format!("{}  go.mod\n", content.hex()), store.source_path(&content))
             };
             let found = Hash::Sha256(Digest::of(listing.as_bytes()));

@@ -53,7 +53,7 @@ const USUAL: [(&str, &[&str]); 6] = [
 /// The label in which the image keeps its warnings, so that every build repeats them.
 const WARNINGS: &str = "warnings";
 
-type Attempt<T> = std::result::Result<T, Box<dyn std::error::Error + Send + Sync>>;
+type Attempt<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
 /// The table `[locks]` of cairn.toml: the lock file behind each name.
 type Settings = BTreeMap<String, String>;

@@ -75,9 +75,7 @@ impl Hash {
             Ok((hasher.finalize()[..] == *wanted).then_some(digest))
         }
         match self {
-            Hash::Sha256(wanted) => {
-                Ok(Some(digest::copy(file, io::sink())?.0).filter(|found| found == wanted))
-            }
+            Hash::Sha256(wanted) => Ok((digest::read(file)? == *wanted).then_some(*wanted)),
             Hash::Sha1(wanted) => with::<Sha1>(file, wanted),
             Hash::Sha224(wanted) => with::<Sha224>(file, wanted),
             Hash::Sha512(wanted) => with::<Sha512>(file, wanted),
@@ -112,7 +110,7 @@ impl Hash {
     pub fn key(&self) -> Digest {
         let mut key = Key::new("locked file");
         match self {
-            Hash::Sha256(digest) => key.bytes(digest.as_bytes()),
+            Hash::Sha256(digest) => key.digest(digest),
             Hash::Sha1(bytes) | Hash::Sha224(bytes) | Hash::Sha512(bytes) => key.bytes(bytes),
         };
         key.finish()

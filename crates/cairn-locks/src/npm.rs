@@ -10,16 +10,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 
-use crate::lock::Hash;
-use crate::lock::npm::{Module, NpmLock};
 use cairn_core::digest::Digest;
 use cairn_core::json::Value;
 use cairn_core::tar::{Kind, Reader};
+use cairn_core::text::lossy;
 use cairn_packed::Packing;
 
 use super::download::all;
 use super::node::{Archive, Registries, allows};
 use super::{Attempt, Downloader, LockFile, Mount};
+use crate::lock::Hash;
+use crate::lock::npm::{Module, NpmLock};
 
 const FILL_CACHE: &str = "so run `npm cache add /npm/urls/*` before npm ci";
 
@@ -128,7 +129,7 @@ fn packages_in(downloader: &Downloader<'_>, archive: &Digest) -> Attempt<BTreeSe
     let mut reader = Reader::foreign(Packing::Gzip.unpack(downloader.context.store.open_source(archive)?));
     let mut found = BTreeSet::new();
     while let Some(entry) = reader.next_entry()? {
-        let path = String::from_utf8_lossy(&entry.path);
+        let path = lossy(&entry.path);
         let directory = path.split_once('/').and_then(|(_, path)| path.strip_suffix("/package.json"));
         found.extend(directory.map(str::to_owned));
     }

@@ -5,14 +5,13 @@
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
-use crate::Packing;
 use cairn_core::tar::{Entry, Kind, ReadError, Reader, Strictness};
+use cairn_core::text::lossy;
+
+use crate::Packing;
 
 /// How much of a file decides what it is.
 pub const HEAD: usize = 512;
-
-/// Where the sum of a tar header stands in it.
-const TAR_SUM: std::ops::Range<usize> = 148..156;
 
 /// How a Debian package begins: as an `ar` archive, with this first member.
 const DEB: &[u8] = b"!<arch>\ndebian-binary";
@@ -65,7 +64,7 @@ pub type OnEntry<'a> = &'a mut dyn FnMut(&Entry, &mut dyn Read) -> io::Result<()
 /// What is damaged, too large, or no archive. What was seen before was there.
 pub fn walk(source: impl Read, limits: Limits, file: OnFile<'_>) -> Result<(), Error> {
     entries(source, limits, &mut |entry, content| match entry.kind {
-        Kind::File { .. } => file(&String::from_utf8_lossy(&entry.path), content),
+        Kind::File { .. } => file(&lossy(&entry.path), content),
         _ => Ok(()),
     })
 }
@@ -84,9 +83,9 @@ pub fn entries(mut source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Res
         None => Box::new(source),
     };
     // One byte more than allowed tells too large from just large enough.
-    let mut counted = Counted { inner: unpacked.take(limits.bytes + 1), read: 0 };
+    let mut counted = unpacked.take(limits.bytes + 1);
     let result = unpacked_entries(&mut counted, packing.is_some(), limits, entry);
-    if counted.read > limits.bytes {
+    if counted.limit() == 0 {
         return Err(Error::TooLarge { limits });
     }
     result
@@ -105,7 +104,7 @@ fn unpacked_entries(
         return deb_members(whole, limits, entry);
     }
     if !is_tar {
-        return if packed { Ok(entry(&plain_file("", 0), &mut whole)?) } else { Err(Error::Unknown) };
+        return if packed { Ok(entry(&Entry::file("", 0), &mut whole)?) } else { Err(Error::Unknown) };
     }
     let mut reader = Reader::new(BufReader::with_capacity(64 << 10, whole), Strictness::Archive);
     let mut files = 0;
@@ -119,11 +118,6 @@ fn unpacked_entries(
     Ok(())
 }
 
-/// The entry for a file that has no tar header.
-pub fn plain_file(path: &str, size: u64) -> Entry {
-    Entry { path: path.into(), kind: Kind::File { size }, mode: 0o644, uid: 0, gid: 0 }
-}
-
 /// After 8 bytes of magic, each member has 60 bytes of header and is padded to an even length.
 fn deb_members(source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Result<(), Error> {
     let damaged = || io::Error::new(io::ErrorKind::InvalidData, "a damaged Debian package");
@@ -135,10 +129,10 @@ fn deb_members(source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Result<
         }
         let mut header = [0; 60];
         source.read_exact(&mut header)?;
-        let name = String::from_utf8_lossy(&header[..16]);
-        let size: u64 = String::from_utf8_lossy(&header[48..58]).trim_end().parse().map_err(|_| damaged())?;
+        let name = lossy(&header[..16]);
+        let size: u64 = lossy(&header[48..58]).trim_end().parse().map_err(|_| damaged())?;
         let mut padded = source.by_ref().take(size + size % 2);
-        entry(&plain_file(name.trim_end_matches([' ', '/']), size), &mut padded.by_ref().take(size))?;
+        entry(&Entry::file(name.trim_end_matches([' ', '/']), size), &mut padded.by_ref().take(size))?;
         io::copy(&mut padded, &mut io::sink())?;
         if padded.limit() > 0 {
             return Err(damaged().into());
@@ -150,13 +144,7 @@ fn deb_members(source: impl Read, limits: Limits, entry: OnEntry<'_>) -> Result<
 /// Whether bytes begin like a tar archive: the sum of its first header is right. Old
 /// archives have no magic.
 pub fn is_tar(head: &[u8]) -> bool {
-    let Some(header) = head.get(..HEAD) else { return false };
-    let stated = std::str::from_utf8(&header[TAR_SUM]).ok();
-    let stated = stated.map(|text| text.trim_matches([' ', '\0']));
-    let stated = stated.and_then(|digits| u32::from_str_radix(digits, 8).ok());
-    let blank = TAR_SUM.len() as u32 * u32::from(b' ');
-    let bytes = |part: &[u8]| part.iter().map(|byte| u32::from(*byte)).sum::<u32>();
-    stated == Some(bytes(&header[..TAR_SUM.start]) + blank + bytes(&header[TAR_SUM.end..]))
+    head.first_chunk().is_some_and(cairn_core::tar::is_header)
 }
 
 /// Whether bytes begin like something [`walk`] can look into.
@@ -169,17 +157,4 @@ pub fn head(source: &mut (impl Read + ?Sized)) -> io::Result<Vec<u8>> {
     let mut head = Vec::with_capacity(HEAD);
     source.take(HEAD as u64).read_to_end(&mut head)?;
     Ok(head)
-}
-
-struct Counted<R> {
-    inner: R,
-    read: u64,
-}
-
-impl<R: Read> Read for Counted<R> {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.inner.read(buffer)?;
-        self.read += read as u64;
-        Ok(read)
-    }
 }

@@ -31,22 +31,21 @@ pub enum Packing {
 
 /// A frame of zstd that holds something else than data.
 fn is_skippable(magic: &[u8]) -> bool {
-    matches!(magic, [0x50..=0x5f, 0x2a, 0x4d, 0x18])
+    matches!(magic, [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..])
 }
 
 impl Packing {
     /// By the first bytes; six are enough.
     pub fn of(head: &[u8]) -> Option<Self> {
-        let known: [(&[u8], Self); 5] = [
-            (&[0x1f, 0x8b, 0x08], Self::Gzip),
-            (b"BZh", Self::Bzip2),
-            (b"\xfd7zXZ\0", Self::Xz),
-            (&[0x28, 0xb5, 0x2f, 0xfd], Self::Zstd),
-            (b"LZIP", Self::Lzip),
-        ];
-        let skippable = head.len() >= 4 && is_skippable(&head[..4]);
-        let found = known.iter().find(|(magic, _)| head.starts_with(magic)).map(|(_, packing)| *packing);
-        found.or(skippable.then_some(Self::Zstd))
+        Some(match head {
+            [0x1f, 0x8b, 0x08, ..] => Self::Gzip,
+            [b'B', b'Z', b'h', ..] => Self::Bzip2,
+            [0x28, 0xb5, 0x2f, 0xfd, ..] => Self::Zstd,
+            _ if is_skippable(head) => Self::Zstd,
+            _ if head.starts_with(b"\xfd7zXZ\0") => Self::Xz,
+            _ if head.starts_with(b"LZIP") => Self::Lzip,
+            _ => return None,
+        })
     }
 
     /// Whether `ADD` of a local archive undoes it, as in stock engines.

@@ -127,7 +127,7 @@ fn each(file: &Path, see: OnEntry<'_>) -> io::Result<bool> {
     match archive::entries(&file, Limits::default(), see) {
         Err(Error::Unknown) => {
             file.rewind()?;
-            see(&archive::plain_file("", 0), &mut file)?;
+            see(&Entry::file("", 0), &mut file)?;
             Ok(false)
         }
         Err(Error::Read(error)) => Err(error),

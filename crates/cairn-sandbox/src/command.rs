@@ -6,7 +6,7 @@
 use std::os::fd::RawFd;
 
 use libc::{c_int, c_void};
-use rustix::fs::{CWD, Mode, OFlags, ResolveFlags, fchown, openat, openat2};
+use rustix::fs::{CWD, Mode, OFlags, ResolveFlags, fchown, openat2};
 use rustix::io::Errno;
 use rustix::process::{Gid, Uid, getpid, setrlimit, setsid, umask};
 use rustix::thread::{
@@ -14,6 +14,7 @@ use rustix::thread::{
     set_thread_groups, set_thread_res_gid, set_thread_res_uid,
 };
 
+use crate::file::open_at;
 use crate::plan::Plan;
 use crate::program;
 use crate::root::directory;
@@ -121,7 +122,7 @@ fn streams(plan: &Plan) -> Result<(), Errno> {
         return Ok(());
     }
     setsid()?;
-    let null = openat(CWD, c"/dev/null", OFlags::RDWR | OFlags::CLOEXEC, Mode::empty())?;
+    let null = open_at(CWD, c"/dev/null", OFlags::RDWR)?;
     rustix::stdio::dup2_stdin(&null)?;
     if plan.output.is_none() {
         rustix::stdio::dup2_stdout(&null)?;

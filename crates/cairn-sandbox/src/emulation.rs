@@ -12,7 +12,6 @@
 use std::os::fd::OwnedFd;
 
 use rustix::io::Errno;
-use rustix::mount::{FsOpenFlags, fsopen};
 
 use crate::{Emulation, Mount};
 
@@ -55,7 +54,7 @@ impl Emulation {
 /// Runs in init, in the new root and in a new user namespace: otherwise this would be the host's `binfmt_misc`.
 /// The rules last as long as the descriptor.
 pub fn register(rules: &[String]) -> Result<OwnedFd, Errno> {
-    let binfmt = crate::root::create(&fsopen(c"binfmt_misc", FsOpenFlags::FSOPEN_CLOEXEC)?, 0)?;
+    let binfmt = crate::root::create(&crate::root::configure(c"binfmt_misc", &[])?, 0)?;
     rustix::process::chdir(PLACE)?;
     rules.iter().try_for_each(|rule| crate::root::write_file(&binfmt, c"register", rule.as_bytes()))?;
     rustix::process::chdir(c"/")?;

@@ -18,7 +18,7 @@ pub enum Error {
         problem: String,
     },
     /// A file of the host that the sandbox needs.
-    #[error("{path}: {source}", path = .path.display())]
+    #[error("{path}: {source}")]
     Host {
         /// Path on the host.
         path: PathBuf,
@@ -26,7 +26,7 @@ pub enum Error {
         source: io::Error,
     },
     /// A disk that cannot hold what builds make.
-    #[error("{path}: {problem}", path = .path.display())]
+    #[error("{path}: {problem}")]
     Disk {
         /// A directory on it.
         path: PathBuf,
@@ -35,7 +35,7 @@ pub enum Error {
     },
     /// An ordinary user's store was made under another group, whose files the kernel does not
     /// let a sandbox own.
-    #[error("{path} belongs to the group {name}, and this process runs as group {ours}", path = .path.display())]
+    #[error("{path} belongs to the group {name}, and this process runs as group {ours}")]
     Group {
         /// A directory of the store.
         path: PathBuf,

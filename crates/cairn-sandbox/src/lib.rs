@@ -20,6 +20,7 @@ mod cpus;
 mod directory;
 mod emulation;
 mod error;
+mod file;
 mod filter;
 mod init;
 mod machine;

@@ -38,6 +38,12 @@ pub enum Status {
     Signal(i32),
 }
 
+impl Status {
+    pub fn succeeded(self) -> bool {
+        self == Status::Exit(0)
+    }
+}
+
 const MEMORY: &str = "perhaps because memory ran out (fewer jobs need less)";
 
 impl fmt::Display for Status {
@@ -53,22 +59,29 @@ impl fmt::Display for Status {
 }
 
 /// Something the command tried that no build may do.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Violation {
     /// It sent to an address outside, or looked up a name. The address as text.
+    #[error("it tried to reach {0}, and RUN has no network: fetch with ADD --checksum")]
     Network(String),
     /// It made a device node.
+    #[error("it tried to make a device node, which RUN cannot do: use COPY or ADD")]
     DeviceNode,
     /// It called into a part of the kernel that builds do not get; the name of the
     /// system call: `mount`, `ptrace`, `bpf`, `keyctl`, `unshare`, ….
+    #[error("it called {0}, which RUN may not use")]
     SystemCall(&'static str),
     /// Processes were still running after the command had ended; their names.
+    #[error("it left processes running: {}; wait for them or stop them before the RUN ends", .0.join(", "))]
     LeftProcesses(Vec<String>),
     /// It had as many processes as [`crate::Limits::processes`] allows.
+    #[error("it ran into the limit of {0} processes")]
     ProcessLimit(u32),
     /// It ran longer than [`crate::Limits::seconds`].
+    #[error("it was stopped after {0} seconds")]
     Timeout(u64),
     /// It could read the true time, although [`crate::Conditions::clock_ahead`] was set.
+    #[error("the clock was not varied: this kernel does not let cairn shift it")]
     TrueClock,
 }
 
@@ -76,29 +89,5 @@ impl Violation {
     /// Whether the run failed even if the command says it did not.
     pub fn fatal(&self) -> bool {
         !matches!(self, Violation::Network(_) | Violation::DeviceNode | Violation::SystemCall(_))
-    }
-}
-
-impl fmt::Display for Violation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Violation::Network(to) => {
-                write!(f, "it tried to reach {to}, and RUN has no network: fetch with ADD --checksum")
-            }
-            Violation::DeviceNode => {
-                write!(f, "it tried to make a device node, which RUN cannot do: use COPY or ADD")
-            }
-            Violation::SystemCall(name) => write!(f, "it called {name}, which RUN may not use"),
-            Violation::LeftProcesses(names) => write!(
-                f,
-                "it left processes running: {}; wait for them or stop them before the RUN ends",
-                names.join(", ")
-            ),
-            Violation::ProcessLimit(limit) => write!(f, "it ran into the limit of {limit} processes"),
-            Violation::TrueClock => {
-                write!(f, "the clock was not varied: this kernel does not let cairn shift it")
-            }
-            Violation::Timeout(seconds) => write!(f, "it was stopped after {seconds} seconds"),
-        }
     }
 }

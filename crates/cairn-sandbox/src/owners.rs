@@ -11,6 +11,8 @@
 
 use std::cell::Cell;
 use std::ffi::CStr;
+use std::mem::MaybeUninit;
+use std::os::fd::AsFd;
 use std::os::fd::{AsRawFd, BorrowedFd, OwnedFd};
 
 use rustix::fs::{
@@ -19,6 +21,7 @@ use rustix::fs::{
 };
 use rustix::io::Errno;
 
+use crate::file::{directory_at, open_at, read_at};
 use crate::notes::{Note, Notes};
 use crate::plan::{MountPlan, Plan, What};
 use crate::report::Message;
@@ -109,9 +112,9 @@ pub fn open(proc: BorrowedFd<'_>, pid: u32, file: &File<'_>) -> Result<OwnedFd, 
 }
 
 /// A name by which calls that take none can be given an open file.
-pub fn name_of(file: &OwnedFd) -> Text<48> {
+pub fn name_of(file: impl AsFd) -> Text<48> {
     let mut name = Text::new();
-    name.push(b"/proc/self/fd/").push_number(file.as_raw_fd() as u32);
+    name.push(b"/proc/self/fd/").push_number(file.as_fd().as_raw_fd() as u32);
     name
 }
 
@@ -151,9 +154,9 @@ impl<'a> Owners<'a> {
         let mut path: Text<48> = Text::new();
         path.push_number(pid).push(b"/status");
         let mut text = [0u8; 128];
-        let file = openat(self.proc, path.as_c_str(), OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty());
-        let length = file.and_then(|file| rustix::io::read(&file, &mut text)).unwrap_or(0);
-        let text = std::str::from_utf8(text.get(..length).unwrap_or(&[])).unwrap_or("");
+        let text = read_at(self.proc, path.as_c_str(), &mut text)
+            .and_then(|text| str::from_utf8(text).ok())
+            .unwrap_or("");
         let umask = text.lines().find_map(|line| line.strip_prefix("Umask:"));
         umask.and_then(|umask| u32::from_str_radix(umask.trim(), 8).ok()).unwrap_or(0o022)
     }
@@ -172,7 +175,7 @@ impl<'a> Owners<'a> {
         let note = self.notes.find(stat).or_else(|| self.written_to(stat));
         let special = note.map_or(0, |note| note.special);
         let known = match can_carry(stat) {
-            true => recorded(name_of(file).as_c_str()),
+            true => recorded(file),
             false => note.map(|note| (note.uid, note.gid)).or_else(|| self.below(file)),
         };
         let (uid, gid) = known.unwrap_or_else(|| (self.plan.uid, self.inherited(file, stat)));
@@ -198,33 +201,32 @@ impl<'a> Owners<'a> {
 
     /// The directory that an open file is in.
     pub fn directory_of(&self, file: &OwnedFd, stat: &Stat) -> Result<OwnedFd, Errno> {
-        let flags = OFlags::PATH | OFlags::DIRECTORY | OFlags::CLOEXEC;
         if FileType::from_raw_mode(stat.st_mode) == FileType::Directory {
-            return openat(file, c"..", flags, Mode::empty());
+            return directory_at(file, c"..");
         }
-        let mut buffer = [std::mem::MaybeUninit::<u8>::uninit(); 4096];
+        let mut buffer = [MaybeUninit::uninit(); 4096];
         let path = self.path_of(file, &mut buffer)?;
         let end = path.iter().rposition(|&byte| byte == b'/').ok_or(Errno::NOENT)?;
         let mut above: Text<4096> = Text::new();
         above.push(&path[..end.max(1)]);
-        openat(rustix::fs::CWD, above.as_c_str(), flags, Mode::empty())
+        directory_at(rustix::fs::CWD, above.as_c_str())
     }
 
     /// Where it is now, from the root.
     pub fn path_of<'b>(
         &self,
-        file: &OwnedFd,
-        buffer: &'b mut [std::mem::MaybeUninit<u8>; 4096],
+        file: impl AsFd,
+        buffer: &'b mut [MaybeUninit<u8>; 4096],
     ) -> Result<&'b [u8], Errno> {
         let mut link: Text<48> = Text::new();
-        link.push(b"self/fd/").push_number(file.as_raw_fd() as u32);
+        link.push(b"self/fd/").push_number(file.as_fd().as_raw_fd() as u32);
         let (path, _) = rustix::fs::readlinkat_raw(self.proc, link.as_c_str(), buffer)?;
         Ok(path)
     }
 
     /// Who owns a link (or the like) of a layer below; `None` if the command made it.
     fn below(&self, file: &OwnedFd) -> Option<(u32, u32)> {
-        let mut buffer = [std::mem::MaybeUninit::<u8>::uninit(); 4096];
+        let mut buffer = [MaybeUninit::uninit(); 4096];
         let path = self.path_of(file, &mut buffer).ok()?.strip_prefix(b"/")?;
         // What is mounted for the run begins empty, or is read-only.
         let inside = |mount: &&MountPlan| {
@@ -353,20 +355,19 @@ impl<'a> Owners<'a> {
     /// Write down the groups of what is in a directory before its own group or setgid changes:
     /// files that say nothing would follow it.
     fn fix_groups(&self, dir: &OwnedFd, stat: &Stat) -> Result<(), Errno> {
-        let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-        let mut buffer = [std::mem::MaybeUninit::<u8>::uninit(); 4096];
+        let mut buffer = [MaybeUninit::uninit(); 4096];
         let inherits = stat.st_mode & libc::S_ISGID != 0;
         let gid = if inherits { self.of(dir, stat).gid } else { self.plan.gid };
-        let mut entries = rustix::fs::RawDir::new(openat(dir, c".", flags, Mode::empty())?, &mut buffer);
+        let mut entries =
+            rustix::fs::RawDir::new(open_at(dir, c".", OFlags::RDONLY | OFlags::DIRECTORY)?, &mut buffer);
         while let Some(entry) = entries.next() {
             let entry = entry?;
             if matches!(entry.file_name().to_bytes(), b"." | b"..") {
                 continue;
             }
-            let path = OFlags::PATH | OFlags::NOFOLLOW | OFlags::CLOEXEC;
-            let file = openat(dir, entry.file_name(), path, Mode::empty())?;
+            let file = open_at(dir, entry.file_name(), OFlags::PATH | OFlags::NOFOLLOW)?;
             let stat = fstat(&file)?;
-            if can_carry(&stat) && stat.st_uid == 0 && recorded(name_of(&file).as_c_str()).is_none() {
+            if can_carry(&stat) && stat.st_uid == 0 && recorded(&file).is_none() {
                 self.record(&file, self.plan.uid, gid)?;
             }
         }
@@ -383,31 +384,24 @@ impl<'a> Owners<'a> {
             false if stat.st_uid == 0 && (seen.uid, seen.gid) != (self.plan.uid, self.plan.gid) => {
                 self.notes.put(file, &stat, Note { uid: seen.uid, gid: seen.gid, special: 0 })
             }
-            true if recorded(name_of(&file).as_c_str()).is_none() && stat.st_uid == 0 => {
-                self.record(&file, seen.uid, seen.gid)
-            }
+            true if recorded(&file).is_none() && stat.st_uid == 0 => self.record(&file, seen.uid, seen.gid),
             _ => Ok(()),
         }
     }
 
     /// When nothing runs any more: setuid and setgid go to the disk, owners of links to the caller.
     pub fn finish(&self) {
-        let mut buffer = [std::mem::MaybeUninit::<u8>::uninit(); 4096];
+        let mut buffer = [MaybeUninit::uninit(); 4096];
         self.notes.each(|file, note| {
             let Ok(stat) = fstat(file) else { return };
             if can_carry(&stat) {
                 let mode = (stat.st_mode & 0o7777 & !SPECIAL) | note.special;
                 if mode != stat.st_mode & 0o7777 {
-                    let mut name: Text<48> = Text::new();
-                    name.push(b"/proc/self/fd/").push_number(file.as_raw_fd() as u32);
-                    let _ = chmod(name.as_c_str(), Mode::from_raw_mode(mode));
+                    let _ = chmod(name_of(file).as_c_str(), Mode::from_raw_mode(mode));
                 }
                 return;
             }
-            let mut link: Text<48> = Text::new();
-            link.push(b"self/fd/").push_number(file.as_raw_fd() as u32);
-            let path = rustix::fs::readlinkat_raw(self.proc, link.as_c_str(), &mut buffer);
-            let Ok((path, _)) = path else { return };
+            let Ok(path) = self.path_of(file, &mut buffer) else { return };
             // A pipe or a socket has no place in the image.
             if let Some(path) = path.strip_prefix(b"/").filter(|_| stat.st_nlink > 0) {
                 Message::Owner { uid: note.uid, gid: note.gid, path }.send(&self.plan.report);
@@ -418,17 +412,21 @@ impl<'a> Owners<'a> {
 
 /// Make a directory of the sandbox's own root's. Memory keeps attributes since Linux 6.6.
 pub fn give_to_root(above: &OwnedFd, name: &CStr) -> Result<(), Errno> {
-    let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-    match fsetxattr(openat(above, name, flags, Mode::empty())?, OWNER, b"0:0", XattrFlags::empty()) {
+    match fsetxattr(
+        open_at(above, name, OFlags::RDONLY | OFlags::DIRECTORY)?,
+        OWNER,
+        b"0:0",
+        XattrFlags::empty(),
+    ) {
         Err(Errno::OPNOTSUPP) => Ok(()),
         other => other,
     }
 }
 
 /// What the attribute says.
-fn recorded(name: &CStr) -> Option<(u32, u32)> {
+fn recorded(file: &OwnedFd) -> Option<(u32, u32)> {
     let mut value = [0u8; 24];
-    let length = getxattr(name, OWNER, &mut value[..]).ok()?;
+    let length = getxattr(name_of(file).as_c_str(), OWNER, &mut value[..]).ok()?;
     let text = std::str::from_utf8(value.get(..length)?).ok()?;
     let (uid, gid) = text.split_once(':')?;
     Some((uid.parse().ok()?, gid.parse().ok()?))

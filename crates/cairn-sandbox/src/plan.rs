@@ -178,7 +178,7 @@ impl Plan {
             gid: request.gid,
             groups: groups.into_iter().map(Gid::from_raw).collect(),
             umask: request.conditions.umask,
-            persona: persona(request),
+            persona: if request.conditions.aslr { 0 } else { libc::ADDR_NO_RANDOMIZE as u32 },
             limits: rlimit::limits(&request.limits),
             links: request.below.links.iter().map(|(path, owner)| (path.clone(), *owner)).collect(),
             special: request
@@ -194,7 +194,7 @@ impl Plan {
                 rootless: rootless || request.emulation.is_some() && request.uid == 0,
                 user: rootless && request.uid != 0,
                 private: rootless && request.uid != 0 && request.below.private,
-                varied: request.conditions.need_answers(),
+                varied: request.conditions.clock_ahead != 0,
                 uname: machine::uname(request).is_some(),
                 devices: request.below.devices,
             }),
@@ -307,10 +307,6 @@ fn programs(name: &str, env: &[(String, String)]) -> Result<Vec<CString>, Error>
         .map(|dir| if dir.is_empty() { "." } else { dir })
         .map(|dir| c_string("argv", format!("{dir}/{name}").as_bytes()))
         .collect()
-}
-
-fn persona(request: &Request) -> u32 {
-    if request.conditions.aslr { 0 } else { libc::ADDR_NO_RANDOMIZE as u32 }
 }
 
 fn init_maps() -> [Vec<u8>; 2] {

@@ -3,10 +3,10 @@
 
 use std::os::fd::{BorrowedFd, OwnedFd};
 
-use rustix::fs::{Mode, OFlags, openat};
 use rustix::io::Errno;
 use rustix::process::Pid;
 
+use crate::file::read_at;
 use crate::text::Text;
 
 const LOWEST_PRIORITY: i32 = 19;
@@ -75,11 +75,10 @@ impl<'a> Priorities<'a> {
 fn find(proc: BorrowedFd<'_>, pid: u32) -> Option<(Process, u32)> {
     let mut path: Text<32> = Text::new();
     path.push_number(pid).push(b"/stat");
-    let file = openat(proc, path.as_c_str(), OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty()).ok()?;
     let mut line = [0u8; 512];
-    let length = rustix::io::read(&file, &mut line).ok()?;
+    let line = read_at(proc, path.as_c_str(), &mut line)?;
     // Field 2, the program's name in parentheses, can contain anything.
-    let rest = std::str::from_utf8(line.get(..length)?.rsplit(|byte| *byte == b')').next()?).ok()?;
+    let rest = std::str::from_utf8(line.rsplit(|byte| *byte == b')').next()?).ok()?;
     let field = |number: usize| rest.split_ascii_whitespace().nth(number - 3);
     Some((Process { pid, started: field(22)?.parse().ok()? }, field(4)?.parse().ok()?))
 }

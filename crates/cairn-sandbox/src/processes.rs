@@ -4,8 +4,9 @@ use std::ffi::CStr;
 use std::mem::MaybeUninit;
 use std::os::fd::{BorrowedFd, OwnedFd};
 
-use rustix::fs::{Mode, OFlags, RawDir, openat};
+use rustix::fs::{OFlags, RawDir};
 
+use crate::file::{open_at, read_at};
 use crate::text::Text;
 
 const MOST_NAMES: u32 = 8;
@@ -17,11 +18,8 @@ pub fn names<const N: usize>(proc: BorrowedFd<'_>, names: &mut Text<N>) {
     each(proc, |pid| {
         let mut path: Text<64> = Text::new();
         path.push(pid.to_bytes()).push(b"/comm");
-        let flags = OFlags::RDONLY | OFlags::CLOEXEC;
-        if let Ok(comm) = openat(proc, path.as_c_str(), flags, Mode::empty()) {
-            let mut name = [0u8; 17];
-            let length = rustix::io::read(&comm, &mut name).unwrap_or(0);
-            names.push(name.get(..length).unwrap_or(&[]).trim_ascii_end()).push(&[0]);
+        if let Some(name) = read_at(proc, path.as_c_str(), &mut [0; 17]) {
+            names.push(name.trim_ascii_end()).push(&[0]);
             found += 1;
         }
         found < MOST_NAMES
@@ -46,8 +44,7 @@ pub fn all_wait_for_ever(proc: BorrowedFd<'_>) -> bool {
     each(proc, |pid| {
         let mut path: Text<64> = Text::new();
         path.push(pid.to_bytes()).push(b"/task");
-        let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-        match openat(proc, path.as_c_str(), flags, Mode::empty()) {
+        match open_at(proc, path.as_c_str(), OFlags::RDONLY | OFlags::DIRECTORY) {
             Ok(tasks) => numbers(tasks, |thread| {
                 waiting &= waits_for_ever(proc, pid, thread);
                 waiting
@@ -90,9 +87,8 @@ fn waits_for_ever(proc: BorrowedFd<'_>, pid: &CStr, thread: &CStr) -> bool {
     let mut path: Text<64> = Text::new();
     path.push(pid.to_bytes()).push(b"/task/").push(thread.to_bytes()).push(b"/syscall");
     let mut text = [0u8; 256];
-    let file = openat(proc, path.as_c_str(), OFlags::RDONLY | OFlags::CLOEXEC, Mode::empty());
-    let length = file.and_then(|file| rustix::io::read(&file, &mut text)).unwrap_or(0);
-    let text = std::str::from_utf8(text.get(..length).unwrap_or(&[])).unwrap_or("");
+    let text =
+        read_at(proc, path.as_c_str(), &mut text).and_then(|text| str::from_utf8(text).ok()).unwrap_or("");
     let mut words = text.split_ascii_whitespace();
     let Some(number) = words.next().and_then(|number| number.parse::<libc::c_long>().ok()) else {
         return false;
@@ -109,8 +105,7 @@ fn waits_for_ever(proc: BorrowedFd<'_>, pid: &CStr, thread: &CStr) -> bool {
 
 /// Call `visit` with the number of each process but init, until it returns false.
 fn each(proc: BorrowedFd<'_>, mut visit: impl FnMut(&CStr) -> bool) {
-    let flags = OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC;
-    if let Ok(dir) = openat(proc, c".", flags, Mode::empty()) {
+    if let Ok(dir) = open_at(proc, c".", OFlags::RDONLY | OFlags::DIRECTORY) {
         numbers(dir, |pid| pid == c"1" || visit(pid));
     }
 }

@@ -224,13 +224,6 @@ pub struct Conditions {
     pub disk_order: bool,
 }
 
-impl Conditions {
-    /// Whether something is asked for that only init can answer.
-    pub(crate) fn need_answers(&self) -> bool {
-        self.clock_ahead != 0
-    }
-}
-
 impl Default for Conditions {
     fn default() -> Conditions {
         Conditions {

@@ -30,8 +30,7 @@ use std::ops::Range;
 use std::os::fd::{AsFd, IntoRawFd, OwnedFd};
 
 use rustix::fs::{
-    AtFlags, CWD, FileType, Gid, Mode, OFlags, ResolveFlags, Uid, chownat, fstat, mkdirat, openat, openat2,
-    unlinkat,
+    AtFlags, CWD, FileType, Gid, Mode, OFlags, ResolveFlags, Uid, chownat, fstat, mkdirat, openat2, unlinkat,
 };
 use rustix::io::Errno;
 use rustix::mount::{
@@ -40,6 +39,7 @@ use rustix::mount::{
     mount, mount_change, move_mount, open_tree, unmount,
 };
 
+use crate::file::{create_at, directory_at, open_at};
 use crate::plan::{MountPlan, Plan, What};
 use crate::step::{AtStep, Step, StepError};
 use crate::sys;
@@ -90,14 +90,13 @@ pub fn enter(plan: &mut Plan) -> Result<[OwnedFd; 3], StepError> {
     let private = MountPropagationFlags::PRIVATE | MountPropagationFlags::REC;
     mount_change(c"/", private).at(Step::Propagation)?;
     let upper = by_descriptor(&plan.upper, plan.lower.len())?;
-    let made =
-        openat(CWD, &plan.upper, directory(), Mode::empty()).at_index(Step::Layer, plan.lower.len())?;
+    let made = directory_at(CWD, &plan.upper).at_index(Step::Layer, plan.lower.len())?;
     let work = by_descriptor(&plan.overlay_work, plan.lower.len() + 1)?;
     // Memory covers it next.
-    let places = openat(CWD, &plan.work, directory(), Mode::empty()).at(Step::Stage)?;
+    let places = directory_at(CWD, &plan.work).at(Step::Stage)?;
     let stage = stage(plan).at(Step::Stage)?;
     let first = memory_file(&stage, c"first", &plan.first, 0o555).at(Step::Stage)?;
-    let base = openat(&stage, c"base", directory(), Mode::empty()).at(Step::Stage)?;
+    let base = directory_at(&stage, c"base").at(Step::Stage)?;
     for (index, mount) in plan.mounts.iter_mut().enumerate() {
         let made = make(plan.rootless, &stage, &places, index, &mount.what).at_index(Step::Mount, index)?;
         let stat = fstat(&made).at_index(Step::Mount, index)?;
@@ -145,7 +144,7 @@ fn make(
             let view = match rootless.then(|| veiled(stage, &dir, stage, work.as_c_str())) {
                 Some(Ok(veiled)) => {
                     // A part can be taken only of what is attached.
-                    attach(&veiled, &openat(stage, c"tree", directory(), Mode::empty())?)?;
+                    attach(&veiled, &directory_at(stage, c"tree")?)?;
                     clone_mount(&veiled, c"file")?
                 }
                 _ => clone_mount(file, c"")?,
@@ -175,14 +174,13 @@ pub fn veiled(stage: &OwnedFd, upper: &OwnedFd, beside: &OwnedFd, work: &CStr) -
 
 fn new_directory(above: &OwnedFd, name: &CStr, mode: u32) -> Result<OwnedFd, Errno> {
     mkdirat(above, name, Mode::from_raw_mode(mode))?;
-    openat(above, name, directory(), Mode::empty())
+    directory_at(above, name)
 }
 
 /// A new file of the stage, to be executed or mounted.
 fn memory_file(stage: &OwnedFd, name: &CStr, data: &[u8], mode: u32) -> Result<OwnedFd, Errno> {
-    let flags = OFlags::CREATE | OFlags::EXCL | OFlags::WRONLY | OFlags::CLOEXEC;
-    write_all(&openat(stage, name, flags, Mode::from_raw_mode(mode))?, data)?;
-    openat(stage, name, OFlags::PATH | OFlags::CLOEXEC, Mode::empty())
+    write_all(&create_at(stage, name, mode)?, data)?;
+    open_at(stage, name, OFlags::PATH)
 }
 
 /// Attach `made` where the request wants it, by whatever links lie on the way there
@@ -216,8 +214,7 @@ fn make_point(root: &OwnedFd, path: &CStr, file: bool) -> Result<(), Errno> {
     name.push(split.map_or(bytes, |at| &bytes[at + 1..]));
     let above = inside(root, above.as_c_str(), directory())?;
     if file {
-        let flags = OFlags::CREATE | OFlags::EXCL | OFlags::WRONLY | OFlags::CLOEXEC;
-        return openat(&above, name.as_c_str(), flags, Mode::from_raw_mode(0o644)).map(drop);
+        return create_at(&above, name.as_c_str(), 0o644).map(drop);
     }
     mkdirat(&above, name.as_c_str(), Mode::from_raw_mode(0o755))
 }
@@ -244,12 +241,9 @@ pub fn seal_processes(proc: &OwnedFd) -> Result<(), StepError> {
 
 /// The tmpfs drawn above, in place of `work`.
 fn stage(plan: &Plan) -> Result<OwnedFd, Errno> {
-    let fs = fsopen(c"tmpfs", FsOpenFlags::FSOPEN_CLOEXEC)?;
-    fsconfig_set_string(&fs, c"source", c"dev")?;
-    fsconfig_set_string(&fs, c"mode", c"0755")?;
-    fsconfig_set_string(&fs, c"size", c"64m")?;
+    let fs = configure(c"tmpfs", &[(c"source", c"dev"), (c"mode", c"0755"), (c"size", c"64m")])?;
     let stage = create(&fs, if plan.rootless { NO_SUID | NO_DEV } else { NO_SUID })?;
-    attach_at(&stage, &plan.work)?;
+    move_mount(&stage, c"", CWD, &plan.work, MoveMountFlags::MOVE_MOUNT_F_EMPTY_PATH)?;
     let mode = Mode::from_raw_mode(0o755);
     for part in [c"base", c"root", c"tree", c"empty", c"dev", c"base/proc", c"base/dev"] {
         mkdirat(&stage, part, mode)?;
@@ -265,7 +259,7 @@ fn stack(
     last: &CStr,
     writable: Option<[&Text<32>; 2]>,
 ) -> Result<OwnedFd, StepError> {
-    let open = || openat(stage, point, directory(), Mode::empty()).at(Step::Overlay);
+    let open = || directory_at(stage, point).at(Step::Overlay);
     match overlay(stage, lower, last, writable) {
         Ok(layers) => {
             attach(&layers, &open()?).at(Step::Overlay)?;
@@ -291,7 +285,7 @@ fn by_descriptor(path: &CStr, index: usize) -> Result<Text<32>, StepError> {
 }
 
 fn named(dir: impl AsFd, path: &CStr) -> Result<Text<32>, Errno> {
-    let fd = openat(dir, path, directory(), Mode::empty())?;
+    let fd = directory_at(dir, path)?;
     let mut text = Text::new();
     text.push(b"/proc/self/fd/").push_number(fd.into_raw_fd() as u32);
     Ok(text)
@@ -304,8 +298,7 @@ fn overlay(
     last: &CStr,
     writable: Option<[&Text<32>; 2]>,
 ) -> Result<OwnedFd, StepError> {
-    let fs = fsopen(c"overlay", FsOpenFlags::FSOPEN_CLOEXEC).at(Step::Overlay)?;
-    fsconfig_set_string(&fs, c"source", c"overlay").at(Step::Overlay)?;
+    let fs = configure(c"overlay", &[(c"source", c"overlay")]).at(Step::Overlay)?;
     for (index, path) in lower.iter().enumerate() {
         let layer = by_descriptor(path, index)?;
         fsconfig_set_string(&fs, c"lowerdir+", layer.as_c_str()).at(Step::Overlay)?;
@@ -319,8 +312,7 @@ fn overlay(
         fsconfig_set_flag(&fs, c"volatile").at(Step::Overlay)?;
     }
     fsconfig_set_flag(&fs, c"userxattr").at(Step::Overlay)?;
-    fsconfig_create(&fs).at(Step::Overlay)?;
-    fsmount(&fs, FsMountFlags::FSMOUNT_CLOEXEC, MountAttrFlags::MOUNT_ATTR_NODEV).at(Step::Overlay)
+    create(&fs, NO_DEV).at(Step::Overlay)
 }
 
 /// The same by the old call, whose options are at most a page: hence bare numbers, relative
@@ -353,9 +345,8 @@ fn last_part<const N: usize>(path: &Text<N>) -> &[u8] {
 }
 
 fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, StepError> {
-    let fs = fsopen(c"proc", FsOpenFlags::FSOPEN_CLOEXEC).at(Step::Proc)?;
     // Init is a copy of the caller: its command line and memory are the host's business.
-    fsconfig_set_string(&fs, c"hidepid", c"ptraceable").at(Step::Proc)?;
+    let fs = configure(c"proc", &[(c"hidepid", c"ptraceable")]).at(Step::Proc)?;
     let proc = create(&fs, NO_SUID | NO_DEV | NO_EXEC).at(Step::Proc)?;
     attach(&proc, &point(root, c"proc").at(Step::ProcPoint)?).at(Step::ProcPoint)?;
     if let Some(most) = &plan.pid_max {
@@ -367,10 +358,9 @@ fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, Step
         other => other.at(Step::Proc)?,
     }
     for (name, contents) in &plan.proc_files {
-        let flags = OFlags::CREATE | OFlags::EXCL | OFlags::WRONLY | OFlags::CLOEXEC;
-        let file = openat(dev, c".proc", flags, Mode::from_raw_mode(0o444)).at(Step::Proc)?;
-        write_all(&file, contents.as_bytes()).at(Step::Proc)?;
-        drop(file);
+        create_at(dev, c".proc", 0o444)
+            .and_then(|file| write_all(&file, contents.as_bytes()))
+            .at(Step::Proc)?;
         cover(dev, c".proc", &proc, name).at(Step::Proc)?;
         unlinkat(dev, c".proc", AtFlags::empty()).at(Step::Proc)?;
     }
@@ -390,7 +380,7 @@ fn processes(plan: &Plan, root: &OwnedFd, dev: &OwnedFd) -> Result<OwnedFd, Step
 
 /// Put a read-only view of `dev/source` over `proc/name`.
 fn cover(dev: &OwnedFd, source: &CStr, proc: &OwnedFd, name: &CStr) -> Result<(), Errno> {
-    let target = openat(proc, name, OFlags::PATH | OFlags::CLOEXEC, Mode::empty())?;
+    let target = open_at(proc, name, OFlags::PATH)?;
     let view = clone_mount(dev, source)?;
     sys::mount_setattr(&view, READ_ONLY | NO_SUID | NO_EXEC, false)?;
     attach(&view, &target)
@@ -413,13 +403,17 @@ fn part_of_layers(
 }
 
 fn memory(size: Option<&CStr>) -> Result<OwnedFd, Errno> {
-    let fs = fsopen(c"tmpfs", FsOpenFlags::FSOPEN_CLOEXEC)?;
-    fsconfig_set_string(&fs, c"source", c"tmpfs")?;
-    fsconfig_set_string(&fs, c"mode", c"1777")?;
+    let fs = configure(c"tmpfs", &[(c"source", c"tmpfs"), (c"mode", c"1777")])?;
     if let Some(size) = size {
         fsconfig_set_string(&fs, c"size", size)?;
     }
     create(&fs, NO_SUID | NO_DEV)
+}
+
+/// A file system of this kind with its first options, for [`create`].
+pub fn configure(kind: &CStr, options: &[(&CStr, &CStr)]) -> Result<OwnedFd, Errno> {
+    let fs = fsopen(kind, FsOpenFlags::FSOPEN_CLOEXEC)?;
+    options.iter().try_for_each(|(key, value)| fsconfig_set_string(&fs, *key, *value)).map(|()| fs)
 }
 
 pub fn create(fs: &OwnedFd, attributes: u64) -> Result<OwnedFd, Errno> {
@@ -445,13 +439,9 @@ pub fn attach(mount: &OwnedFd, point: &OwnedFd) -> Result<(), Errno> {
     move_mount(mount, c"", point, c"", flags)
 }
 
-fn attach_at(mount: &OwnedFd, path: &CStr) -> Result<(), Errno> {
-    move_mount(mount, c"", CWD, path, MoveMountFlags::MOVE_MOUNT_F_EMPTY_PATH)
-}
-
 /// Write a short file that exists, in one piece as `/proc` demands.
 pub fn write_file(dir: impl AsFd, path: &CStr, contents: &[u8]) -> Result<(), Errno> {
-    let file = openat(dir, path, OFlags::WRONLY | OFlags::CLOEXEC, Mode::empty())?;
+    let file = open_at(dir, path, OFlags::WRONLY)?;
     rustix::io::write(&file, contents).map(|_| ())
 }
 

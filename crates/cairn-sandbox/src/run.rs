@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Write};
-use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
+use std::net::IpAddr;
+use std::net::SocketAddr;
 use std::os::fd::{AsFd, AsRawFd, BorrowedFd, OwnedFd};
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -60,7 +61,7 @@ pub fn run(request: &Request) -> Result<Outcome, Error> {
 pub fn run_watched(request: &Request, on_network: &dyn Fn(&str)) -> Result<Outcome, Error> {
     let place = Workplace::new(&request.work, &request.mounts)?;
     let (ours, theirs) = socketpair(AddressFamily::UNIX, SocketType::SEQPACKET, SocketFlags::CLOEXEC, None)
-        .map_err(|errno| isolation("make a socket", errno))?;
+        .map_err(refused("make a socket"))?;
     let mut plan = Plan::new(request, &place, theirs)?;
     if plan.rootless {
         check_devices()?;
@@ -98,7 +99,7 @@ fn carry_out(
     let ended = match ended {
         // Whoever started us ignores SIGCHLD, and so do we: init has told all the same.
         Err(Errno::CHILD) => None,
-        ended => ended.map_err(|errno| isolation("wait for the sandbox", errno))?,
+        ended => ended.map_err(refused("wait for the sandbox"))?,
     };
     heard?.outcome(request, ended.map(|status| format!("{status:?}")), usage)
 }
@@ -115,12 +116,12 @@ fn start(plan: &mut Plan, socket: &OwnedFd) -> Result<OwnedFd, Error> {
     match forked {
         Ok(Forked::Parent { pid, pidfd }) => {
             if plan.maps_all_users() {
-                map_all_users(pid, socket).map_err(|source| refused(Step::UserMap.words(), source))?;
+                map_all_users(pid, socket).map_err(refused(Step::UserMap.words()))?;
             }
             Ok(pidfd)
         }
         Ok(Forked::Child) => unreachable!("init never returns"),
-        Err(errno) => Err(isolation(FIRST_STEP, errno)),
+        Err(errno) => Err(refused(FIRST_STEP)(errno)),
     }
 }
 
@@ -158,7 +159,7 @@ fn listen(
     let mut reports = Messages::new();
     let deadline = request.limits.seconds.map(|seconds| Instant::now() + Duration::from_secs(seconds));
     loop {
-        if !wait(socket, deadline, log).map_err(|errno| isolation("read from the sandbox", errno))? {
+        if !wait(socket, deadline, log).map_err(refused("read from the sandbox"))? {
             heard.fatal = request.limits.seconds.map(Violation::Timeout);
             // The kernel ends every process of a PID namespace when its first one dies.
             let _ = pidfd_send_signal(init, Signal::KILL);
@@ -175,7 +176,7 @@ fn listen(
             Ok(None) => return Ok(heard),
             Err(errno) => {
                 let _ = pidfd_send_signal(init, Signal::KILL);
-                return Err(isolation("read from the sandbox", errno));
+                return Err(refused("read from the sandbox")(errno));
             }
         }
     }
@@ -216,8 +217,7 @@ impl<'a> Log<'a> {
     /// The pipe's other end goes into `plan`.
     fn new(request: &'a Request, plan: &mut Plan) -> Result<Option<Log<'a>>, Error> {
         let Some(file) = request.log.as_ref().filter(|_| request.terminal.is_none()) else { return Ok(None) };
-        let (pipe, end) =
-            pipe_with(PipeFlags::CLOEXEC).map_err(|errno| isolation("make a pipe for the log", errno))?;
+        let (pipe, end) = pipe_with(PipeFlags::CLOEXEC).map_err(refused("make a pipe for the log"))?;
         plan.output = Some(end);
         Ok(Some(Log { pipe, open: true, file, buffer: vec![0; 64 << 10], mask: Mask::new(&request.masked) }))
     }
@@ -297,33 +297,28 @@ fn status_of(raw: i32) -> Option<Status> {
 
 /// A `struct sockaddr` as text.
 fn address(bytes: &[u8]) -> String {
-    let port = |bytes: &[u8]| u16::from_be_bytes([bytes[2], bytes[3]]);
-    let address = match bytes.first().map(|&family| i32::from(family)) {
-        Some(libc::AF_INET) if bytes.len() >= 8 => {
-            let ip: [u8; 4] = bytes[4..8].try_into().expect("four bytes were taken");
-            SocketAddr::from((Ipv4Addr::from(ip), port(bytes)))
+    let (ip, port): (IpAddr, _) = match bytes.first_chunk::<24>() {
+        Some(&[family, _, high, low, a, b, c, d, ..]) if i32::from(family) == libc::AF_INET => {
+            ([a, b, c, d].into(), [high, low])
         }
-        Some(libc::AF_INET6) if bytes.len() >= 24 => {
-            let ip: [u8; 16] = bytes[8..24].try_into().expect("sixteen bytes were taken");
-            SocketAddr::from((Ipv6Addr::from(ip), port(bytes)))
+        Some(&[family, _, high, low, _, _, _, _, ref ip @ ..]) if i32::from(family) == libc::AF_INET6 => {
+            ((*ip).into(), [high, low])
         }
         _ => return "an unknown address".to_owned(),
     };
+    let address = SocketAddr::new(ip, u16::from_be_bytes(port));
     if address.port() == 53 { "a name server".to_owned() } else { address.to_string() }
 }
 
-fn isolation(step: &str, errno: Errno) -> Error {
-    refused(step, errno.into())
-}
-
-fn refused(step: &str, source: io::Error) -> Error {
-    let limit = is_limit(step, source.raw_os_error().unwrap_or_default());
-    let source = match limit {
-        // The kernel says "No space left on device", and means no disk.
-        true => io::Error::other("a limit on namespaces is reached (user.max_*_namespaces)"),
-        false => source,
-    };
-    Error::Isolation { step: step.to_owned(), source }
+/// A step that the kernel refused.
+fn refused<E: Into<io::Error>>(step: &str) -> impl FnOnce(E) -> Error {
+    move |source| {
+        let mut source = source.into();
+        if is_limit(step, source.raw_os_error().unwrap_or_default()) {
+            source = io::Error::other("a limit on namespaces is reached (user.max_*_namespaces)");
+        }
+        Error::Isolation { step: step.to_owned(), source }
+    }
 }
 
 /// An ordinary user's sandbox has one group; files of others cannot be copied up.
@@ -361,7 +356,7 @@ fn explain(step: Option<Step>, index: usize, source: io::Error, request: &Reques
             let path = request.lower.get(index).unwrap_or(&request.upper).clone();
             Error::Host { path, source }
         }
-        Some(step) => refused(step.words(), source),
+        Some(step) => refused(step.words())(source),
         None => Error::Isolation { step: "an unknown step".to_owned(), source },
     }
 }

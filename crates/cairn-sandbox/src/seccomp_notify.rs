@@ -78,7 +78,7 @@ impl<'a> CallHandler<'a> {
         let libc::seccomp_data { nr, arch, args, .. } = notice.data;
         let call = Call { listener, id: notice.id, pid: notice.pid, args, narrow: arch == I386 };
         let answer = match seccomp_rules::find(arch, nr as u32, &args) {
-            Some(rule) => self.decide(rule, &call),
+            Some(rule) => self.decide(rule, &call).unwrap_or_else(Answer::Error),
             None => Answer::Error(Errno::PERM),
         };
         // Reading nowhere is a fault, unless reading is forbidden.
@@ -100,15 +100,14 @@ impl<'a> CallHandler<'a> {
         }
     }
 
-    fn decide(&mut self, rule: &'static Rule, call: &Call<'_>) -> Answer {
-        let question = match rule.then {
-            Then::Ask(question) => question,
-            Then::Refuse | Then::Fail(_) => {
-                self.noted = Noted::Call(rule);
-                return Answer::Error(Errno::PERM);
-            }
+    fn decide(&mut self, rule: &'static Rule, call: &Call<'_>) -> Result<Answer, Errno> {
+        let Then::Ask(question) = rule.then else {
+            self.noted = Noted::Call(rule);
+            return Err(Errno::PERM);
         };
-        match question {
+        // What a call is told that init has carried out.
+        let done = |()| Answer::Value(0);
+        Ok(match question {
             InterceptedCall::Groups { .. } | InterceptedCall::Change(_) if !self.plan.rootless => {
                 Answer::Continue
             }
@@ -130,46 +129,46 @@ impl<'a> CallHandler<'a> {
                 self.note_multiplexed(call);
                 Answer::Continue
             }
-            InterceptedCall::Uname => call.give(0, self.plan.uname.as_deref().unwrap_or_default()),
-            InterceptedCall::GetPriority => match self.priorities.get(call.priority_target()) {
-                // The kernel avoids negative results, which would look like errors.
-                Ok(nice) => Answer::Value((20 - nice).into()),
-                Err(errno) => Answer::Error(errno),
-            },
+            InterceptedCall::Uname => {
+                done(call.write(call.arg(0), self.plan.uname.as_deref().unwrap_or_default())?)
+            }
+            // The kernel avoids negative results, which would look like errors.
+            InterceptedCall::GetPriority => {
+                Answer::Value((20 - self.priorities.get(call.priority_target())?).into())
+            }
             InterceptedCall::SetPriority => {
-                done(self.priorities.set(call.priority_target(), call.arg(2) as i32))
+                done(self.priorities.set(call.priority_target(), call.arg(2) as i32)?)
             }
             InterceptedCall::Nice => {
                 let nice = self.priorities.get(call.pid).unwrap_or(0).saturating_add(call.arg(0) as i32);
-                done(self.priorities.set(call.pid, nice))
+                done(self.priorities.set(call.pid, nice)?)
             }
             InterceptedCall::Processors => {
                 // On arm64 this is the only deferred call that every Go program starts with.
                 if cfg!(target_arch = "aarch64") {
                     self.shift_clock(call);
                 }
-                call.processors(self.plan.cpus)
+                call.processors(self.plan.cpus)?
             }
-            InterceptedCall::Groups { narrow } => call.groups(&self.plan.groups, narrow),
-            InterceptedCall::Clock(form) => self.clock(form, call),
-            InterceptedCall::Entries { wide } => self.entries(wide, call),
+            InterceptedCall::Groups { narrow } => call.groups(&self.plan.groups, narrow)?,
+            InterceptedCall::Clock(form) => self.clock(form, call)?,
+            InterceptedCall::Entries { wide } => self.entries(wide, call)?,
             InterceptedCall::Started => {
                 self.shift_clock(call);
                 Answer::Continue
             }
-            InterceptedCall::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)),
-            InterceptedCall::Chmod { file, mode } => done(self.chmod(call, file, call.arg(mode))),
+            InterceptedCall::Chown { file, ids, narrow } => done(self.chown(call, file, ids, narrow)?),
+            InterceptedCall::Chmod { file, mode } => {
+                done(self.owners.change_mode(self.open(call, file)?, call.arg(mode) as u32)?)
+            }
             InterceptedCall::Create { file, flags, mode } => {
                 let flags =
                     flags.map_or(libc::O_CREAT | libc::O_WRONLY | libc::O_TRUNC, |n| call.arg(n) as i32);
-                self.create(call, file, flags, call.arg(mode) as u32)
+                self.create(call, file, flags, call.arg(mode) as u32)?
             }
-            InterceptedCall::Stat { file, to, wide } => self.stat(call, file, to, wide),
-            InterceptedCall::Change(names) => match self.change(call, names) {
-                Ok(()) => Answer::Continue,
-                Err(errno) => Answer::Error(errno),
-            },
-        }
+            InterceptedCall::Stat { file, to, wide } => self.stat(call, file, to, wide)?,
+            InterceptedCall::Change(names) => self.change(call, names)?,
+        })
     }
 
     /// A build that saw the true time must not pass for one that saw another.
@@ -220,59 +219,47 @@ impl<'a> CallHandler<'a> {
         self.note_address(call, word(first), word(first + 1));
     }
 
-    fn clock(&self, form: Clock, call: &Call<'_>) -> Answer {
+    fn clock(&self, form: Clock, call: &Call<'_>) -> Result<Answer, Errno> {
         let (number, address) = match form {
             Clock::Nanoseconds | Clock::WideNanoseconds => (call.arg(0) as u32, call.arg(1)),
             Clock::Seconds | Clock::Microseconds => (libc::CLOCK_REALTIME as u32, call.arg(0)),
         };
-        let time = match sys::clock(number) {
-            Ok(time) => {
-                clock::Time { seconds: time[0] + i64::from(self.plan.clock_ahead), nanoseconds: time[1] }
-            }
-            Err(errno) => return Answer::Error(errno),
-        };
-        let told = time.tell(form, call.narrow);
-        let put = |address: u64, bytes: &[u8]| {
-            address == 0 || sys::write_memory(call.pid, address, bytes) == Ok(bytes.len())
-        };
+        let [seconds, nanoseconds] = sys::clock(number)?;
+        let time = clock::Time { seconds: seconds + i64::from(self.plan.clock_ahead), nanoseconds };
         // The time zone of the kernel, which nobody has set.
-        let zone = form != Clock::Microseconds || put(call.arg(1), &[0; 8]);
-        match (zone && put(address, told.as_bytes()), form) {
-            (false, _) => Answer::Error(Errno::FAULT),
-            (true, Clock::Seconds) => Answer::Value(time.seconds),
-            (true, _) => Answer::Value(0),
+        if form == Clock::Microseconds && call.arg(1) != 0 {
+            call.write(call.arg(1), &[0; 8])?;
         }
+        if address != 0 {
+            call.write(address, time.tell(form, call.narrow).as_bytes())?;
+        }
+        Ok(Answer::Value(if form == Clock::Seconds { time.seconds } else { 0 }))
     }
 
     /// What is no directory the kernel refuses by itself.
-    fn entries(&mut self, wide: bool, call: &Call<'_>) -> Answer {
+    fn entries(&mut self, wide: bool, call: &Call<'_>) -> Result<Answer, Errno> {
         if self.plan.disk_order {
-            return Answer::Continue;
+            return Ok(Answer::Continue);
         }
-        let fd = match sys::descriptor_of(call.pid, call.arg(0) as i32) {
-            Ok(fd) => fd,
-            Err(errno) => return Answer::Error(errno),
-        };
-        let stat = match fstat(&fd) {
-            // Init sees there what the command must not, and the order is the same everywhere.
-            Ok(stat) if stat.st_dev == self.owners.proc_device => return Answer::Continue,
-            Ok(stat) => stat,
-            Err(errno) => return Answer::Error(errno),
-        };
+        let fd = sys::descriptor_of(call.pid, call.arg(0) as i32)?;
+        let stat = fstat(&fd)?;
+        // Init sees there what the command must not, and the order is the same everywhere.
+        if stat.st_dev == self.owners.proc_device {
+            return Ok(Answer::Continue);
+        }
         let form = match (wide, call.narrow) {
             (true, _) => Form::Wide,
             (false, narrow) => Form::Old { word: if narrow { 4 } else { 8 } },
         };
         let room = call.arg(2) as u32 as usize;
         let list = match self.listing.next(fd.as_fd(), &stat, form, room, self.plan.reversed_directories) {
-            Ok(list) => list,
-            Err(Errno::BADF | Errno::NOTDIR | Errno::SPIPE) => return Answer::Continue,
-            Err(errno) => return Answer::Error(errno),
+            Err(Errno::BADF | Errno::NOTDIR | Errno::SPIPE) => return Ok(Answer::Continue),
+            list => list?,
         };
-        match list.is_empty() || sys::write_memory(call.pid, call.arg(1), list) == Ok(list.len()) {
-            true => Answer::Value(list.len() as i64),
-            false => Answer::Error(Errno::FAULT),
+        if !list.is_empty() {
+            call.write(call.arg(1), list)?;
         }
+        Ok(Answer::Value(list.len() as i64))
     }
 
     /// Open the file that a call names, and be sure that it was this process that named it.
@@ -306,52 +293,43 @@ impl<'a> CallHandler<'a> {
         self.owners.change(file, change)
     }
 
-    fn chmod(&mut self, call: &Call<'_>, file: FileArguments, mode: u64) -> Result<(), Errno> {
-        let file = self.open(call, file)?;
-        self.owners.change_mode(file, mode as u32)
-    }
-
     /// A new file that has setuid or setgid from the start, which the first write would take away.
     /// If it exists, the permissions do not count.
-    fn create(&mut self, call: &Call<'_>, file: FileArguments, flags: i32, mode: u32) -> Answer {
+    fn create(
+        &mut self,
+        call: &Call<'_>,
+        file: FileArguments,
+        flags: i32,
+        mode: u32,
+    ) -> Result<Answer, Errno> {
         if self.open(call, file).is_ok() {
-            return match self.change(call, &[(file, Need::Write)]) {
-                Ok(()) => Answer::Continue,
-                Err(errno) => Answer::Error(errno),
-            };
+            return self.change(call, &[(file, Need::Write)]);
         }
-        let made = || -> Result<OwnedFd, Errno> {
-            let dir = self.open_directory(call, file)?;
-            self.owners.may_change_names(&dir, None)?;
-            let mut buffer = [0u8; 4096];
-            let path = call.read_path(file.path.map_or(0, |n| call.arg(n)), &mut buffer)?.to_bytes();
-            let mut name: Text<256> = Text::new();
-            name.push(path.rsplit(|&byte| byte == b'/').next().unwrap_or(path));
-            let flags = OFlags::from_bits_retain(flags as u32) | OFlags::EXCL | OFlags::CLOEXEC;
-            let mode = Mode::from_raw_mode(mode & !SPECIAL & !self.owners.umask_of(call.pid));
-            openat(&dir, name.as_c_str(), flags, mode)
-        };
-        let result = made().and_then(|made| {
-            let noted = rustix::io::fcntl_dupfd_cloexec(&made, 0)?;
-            let plain = fstat(&made)?.st_mode & 0o777;
-            self.owners.change_mode(noted, plain | mode & SPECIAL)?;
-            sys::answer_with_file(call.listener, call.id, &made, flags & libc::O_CLOEXEC != 0)
-        });
-        result.map_or_else(Answer::Error, |()| Answer::Given)
+        let dir = self.open_directory(call, file)?;
+        self.owners.may_change_names(&dir, None)?;
+        let mut buffer = [0u8; 4096];
+        let path = call.read_path(file.path.map_or(0, |n| call.arg(n)), &mut buffer)?.to_bytes();
+        let mut name: Text<256> = Text::new();
+        name.push(path.rsplit(|&byte| byte == b'/').next().unwrap_or(path));
+        let open_flags = OFlags::from_bits_retain(flags as u32) | OFlags::EXCL | OFlags::CLOEXEC;
+        let plain = Mode::from_raw_mode(mode & !SPECIAL & !self.owners.umask_of(call.pid));
+        let made = openat(&dir, name.as_c_str(), open_flags, plain)?;
+        let noted = rustix::io::fcntl_dupfd_cloexec(&made, 0)?;
+        self.owners.change_mode(noted, fstat(&made)?.st_mode & 0o777 | mode & SPECIAL)?;
+        sys::answer_with_file(call.listener, call.id, &made, flags & libc::O_CLOEXEC != 0)?;
+        Ok(Answer::Given)
     }
 
     /// The kernel's answer is right for what is the command's own, and for what it cannot find.
-    fn stat(&self, call: &Call<'_>, file: FileArguments, to: usize, wide: bool) -> Answer {
+    fn stat(&self, call: &Call<'_>, file: FileArguments, to: usize, wide: bool) -> Result<Answer, Errno> {
         let file = match self.open(call, file) {
             Ok(file) => file,
-            Err(errno @ (Errno::MFILE | Errno::NFILE | Errno::NOMEM)) => return Answer::Error(errno),
-            Err(_) => return Answer::Continue,
+            Err(errno @ (Errno::MFILE | Errno::NFILE | Errno::NOMEM)) => return Err(errno),
+            Err(_) => return Ok(Answer::Continue),
         };
-        let Ok(stat) = fstat(&file) else { return Answer::Continue };
-        if self.plan.private
-            && let Err(errno) = self.owners.may_reach(&file, &stat)
-        {
-            return Answer::Error(errno);
+        let Ok(stat) = fstat(&file) else { return Ok(Answer::Continue) };
+        if self.plan.private {
+            self.owners.may_reach(&file, &stat)?;
         }
         let seen = self.owners.of(&file, &stat);
         let is_own =
@@ -361,7 +339,7 @@ impl<'a> CallHandler<'a> {
             .filter(|shift| shift.recent.contains(&stat.st_ctime) && stat.st_dev != self.owners.proc_device);
         let device = if self.plan.devices { stat::Device::of(&file, &stat) } else { None };
         if shift.is_none() && device.is_none() && (is_own || !self.plan.rootless && seen.special == 0) {
-            return Answer::Continue;
+            return Ok(Answer::Continue);
         }
         let layout = match (to, call.narrow, wide) {
             (4, _, _) => Layout::Extended { mask: call.arg(3) as u32 },
@@ -369,8 +347,8 @@ impl<'a> CallHandler<'a> {
             (_, true, true) => Layout::Narrow64,
             (_, true, false) => Layout::Narrow,
         };
-        stat::describe(&file, layout, seen, shift.as_ref(), device)
-            .map_or_else(Answer::Error, |told| call.give(to, told.as_bytes()))
+        call.write(call.arg(to), stat::describe(&file, layout, seen, shift.as_ref(), device)?.as_bytes())?;
+        Ok(Answer::Value(0))
     }
 
     fn shift(&self) -> Option<stat::Shift> {
@@ -380,7 +358,7 @@ impl<'a> CallHandler<'a> {
     }
 
     /// What the command's user may not do fails here; the rest is the kernel's.
-    fn change(&mut self, call: &Call<'_>, names: &[(FileArguments, Need)]) -> Result<(), Errno> {
+    fn change(&mut self, call: &Call<'_>, names: &[(FileArguments, Need)]) -> Result<Answer, Errno> {
         for &(named, need) in names {
             let value = match need {
                 Need::Open { flags: n } | Need::Times { given: n } | Need::Access { mode: n } => call.arg(n),
@@ -403,10 +381,11 @@ impl<'a> CallHandler<'a> {
                     self.owners.may_change_names(&dir, None)?;
                 }
                 // The kernel finds the same, or knows better.
+                // The kernel finds the same, or knows better.
                 Err(_) => {}
             }
         }
-        Ok(())
+        Ok(Answer::Continue)
     }
 
     /// The directory in which a call is about to make a name.
@@ -425,11 +404,6 @@ impl<'a> CallHandler<'a> {
     }
 }
 
-/// What a call is told that init has carried out.
-fn done(result: Result<(), Errno>) -> Answer {
-    result.map_or_else(Answer::Error, |()| Answer::Value(0))
-}
-
 impl Call<'_> {
     /// 32-bit programs leave the upper halves undefined.
     fn arg(&self, n: usize) -> u64 {
@@ -446,11 +420,12 @@ impl Call<'_> {
         }
     }
 
-    /// Writes the result to the address in argument `n`.
-    fn give(&self, n: usize, bytes: &[u8]) -> Answer {
-        match sys::write_memory(self.pid, self.arg(n), bytes) {
-            Ok(written) if written == bytes.len() => Answer::Value(0),
-            _ => Answer::Error(Errno::FAULT),
+    /// Writes all of a result into the calling process.
+    fn write(&self, address: u64, bytes: &[u8]) -> Result<(), Errno> {
+        if sys::write_memory(self.pid, address, bytes) == Ok(bytes.len()) {
+            Ok(())
+        } else {
+            Err(Errno::FAULT)
         }
     }
 
@@ -466,25 +441,22 @@ impl Call<'_> {
     }
 
     /// What `getgroups` writes: numbers of 4 bytes, or of 2.
-    fn groups(&self, groups: &[Gid], narrow: bool) -> Answer {
+    fn groups(&self, groups: &[Gid], narrow: bool) -> Result<Answer, Errno> {
         let count = groups.len() as i32;
         match self.arg(0) as i32 {
-            0 => return Answer::Value(count.into()),
-            room if room < count => return Answer::Error(Errno::INVAL),
+            0 => return Ok(Answer::Value(count.into())),
+            room if room < count => return Err(Errno::INVAL),
             _ => {}
         }
         let size = if narrow { 2 } else { 4 };
         for (n, group) in groups.iter().enumerate() {
-            let bytes = group.as_raw().to_le_bytes();
-            if sys::write_memory(self.pid, self.arg(1) + (n * size) as u64, &bytes[..size]) != Ok(size) {
-                return Answer::Error(Errno::FAULT);
-            }
+            self.write(self.arg(1) + (n * size) as u64, &group.as_raw().to_le_bytes()[..size])?;
         }
-        Answer::Value(count.into())
+        Ok(Answer::Value(count.into()))
     }
 
     /// What `sched_getaffinity` writes: a bit for each processor the command is to see.
-    fn processors(&self, count: u32) -> Answer {
+    fn processors(&self, count: u32) -> Result<Answer, Errno> {
         let mut mask = [0u8; 128];
         for n in 0..(count as usize).min(8 * mask.len()) {
             mask[n / 8] |= 1 << (n % 8);
@@ -493,13 +465,11 @@ impl Call<'_> {
         let needed = (count as usize).div_ceil(64) * 8;
         let offered = self.arg(1) as usize;
         if !offered.is_multiple_of(word) || offered * 8 < count as usize {
-            return Answer::Error(Errno::INVAL);
+            return Err(Errno::INVAL);
         }
         let length = needed.min(offered);
-        match sys::write_memory(self.pid, self.arg(2), &mask[..length]) {
-            Ok(written) if written == length => Answer::Value(length as i64),
-            _ => Answer::Error(Errno::FAULT),
-        }
+        self.write(self.arg(2), &mask[..length])?;
+        Ok(Answer::Value(length as i64))
     }
 }
 

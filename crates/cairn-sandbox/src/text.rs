@@ -25,18 +25,10 @@ impl<const N: usize> Text<N> {
     }
 
     pub fn push_number(&mut self, number: u32) -> &mut Text<N> {
-        let mut digits = [0u8; 10];
-        let mut first = digits.len();
-        let mut rest = number;
-        while first > 0 {
-            first -= 1;
-            digits[first] = b'0' + (rest % 10) as u8;
-            rest /= 10;
-            if rest == 0 {
-                break;
-            }
+        if number >= 10 {
+            self.push_number(number / 10);
         }
-        self.push(&digits[first..])
+        self.push(&[b'0' + (number % 10) as u8])
     }
 
     pub fn as_bytes(&self) -> &[u8] {

@@ -16,8 +16,9 @@
 
 use std::os::fd::{AsFd, BorrowedFd};
 
-use rustix::fs::{Mode, OFlags, openat};
+use rustix::fs::OFlags;
 
+use crate::file::open_at;
 use crate::sys;
 use crate::text::Text;
 
@@ -48,7 +49,7 @@ pub fn use_calls(proc: BorrowedFd<'_>, pid: u32, narrow: bool) -> Option<()> {
     let open = |file: &[u8], flags| {
         let mut path: Text<48> = Text::new();
         path.push_number(pid).push(file);
-        openat(proc, path.as_c_str(), flags | OFlags::CLOEXEC, Mode::empty()).ok()
+        open_at(proc, path.as_c_str(), flags).ok()
     };
     // Without a vDSO, it asks the kernel anyway.
     let Some(base) = base(open(b"/auxv", OFlags::RDONLY)?, narrow) else { return Some(()) };

@@ -8,10 +8,11 @@ use std::io;
 use std::os::unix::fs::{DirBuilderExt, PermissionsExt};
 use std::path::{Path, PathBuf};
 
-use rustix::fs::{CWD, Dir, FileType, Mode, OFlags, getxattr, openat};
+use rustix::fs::{CWD, Dir, FileType, OFlags, getxattr};
 use rustix::io::Errno;
 
 use crate::error::Error;
+use crate::file::open_at;
 use crate::request::Mount;
 
 /// Removes what it made when dropped.
@@ -90,7 +91,7 @@ fn lacks(dir: &Path) -> Result<Option<&'static str>, Errno> {
     if getxattr(dir, crate::OWNER_XATTR, &mut [0u8; 1][..]) == Err(Errno::OPNOTSUPP) {
         return Ok(Some("this disk has no extended attributes, in which builds record owners and deletions"));
     }
-    let open = openat(CWD, dir, OFlags::RDONLY | OFlags::DIRECTORY | OFlags::CLOEXEC, Mode::empty())?;
+    let open = open_at(CWD, dir, OFlags::RDONLY | OFlags::DIRECTORY)?;
     for entry in Dir::new(open)? {
         if entry?.file_type() == FileType::Unknown {
             return Ok(Some(

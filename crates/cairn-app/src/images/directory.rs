@@ -23,9 +23,7 @@ pub fn import_directory(store: &Store, platform: Platform, dir: &Path, cache: &S
     let import = || -> Attempt<Digest> {
         let layer = pack(store, dir, cache)?;
         // The pin comes from the bytes that were packed, so a file that changes meanwhile cannot falsify it.
-        let mut key = Key::new("directory as a context 1");
-        key.bytes(layer.digest.as_bytes());
-        let pin = key.finish();
+        let pin = Key::of("directory as a context 1", &layer.digest);
         pinned::save(store, &pin, platform, &Config::scratch(platform.architecture()), &[layer])?;
         Ok(pin)
     };

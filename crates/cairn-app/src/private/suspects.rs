@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use cairn_build::secrets::Secrets;
 use cairn_core::containerfile::wildcard::glob;
 use cairn_core::digest::Digest;
+use cairn_core::text::lossy;
 use cairn_core::tree::{FileEntry, FileKind, Package};
 use cairn_fetch::git::Git;
 
@@ -195,7 +196,7 @@ fn has_git_token(config: &str) -> bool {
 fn start(path: &Path) -> String {
     let mut bytes = Vec::new();
     let _ = File::open(path).and_then(|file| file.take(64 << 10).read_to_end(&mut bytes));
-    String::from_utf8_lossy(&bytes).into_owned()
+    lossy(&bytes)
 }
 
 fn name(path: &str) -> &str {

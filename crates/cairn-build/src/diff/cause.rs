@@ -6,6 +6,8 @@
 
 use std::fmt;
 
+use cairn_core::text::lossy;
+
 /// How far around the difference is looked.
 const AROUND: usize = 40;
 const MONTHS: [&str; 12] =
@@ -58,41 +60,32 @@ pub enum Cause {
 impl Cause {
     /// One word for scripts.
     pub fn word(self) -> &'static str {
+        self.names().0
+    }
+
+    /// That word, and the same for a person.
+    fn names(self) -> (&'static str, &'static str) {
         match self {
-            Self::Time => "time",
-            Self::Order => "order",
-            Self::Locale => "locale",
-            Self::Path => "path",
-            Self::TemporaryName => "temporary-name",
-            Self::Processors => "processors",
-            Self::HostName => "host-name",
-            Self::Kernel => "kernel",
-            Self::User => "user",
-            Self::Address => "address",
-            Self::Random => "random",
-            Self::Length => "length",
-            Self::Unknown => "unknown",
+            Self::Time => ("time", "the time"),
+            Self::Order => ("order", "the same in another order: of a directory, or of what ran at once"),
+            Self::Locale => ("locale", "the same, sorted by the rules of another locale"),
+            Self::Path => ("path", "a path of the machine"),
+            Self::TemporaryName => ("temporary-name", "a name made at random"),
+            Self::Processors => ("processors", "the number of processors"),
+            Self::HostName => ("host-name", "the name of the machine"),
+            Self::Kernel => ("kernel", "the version of the kernel"),
+            Self::User => ("user", "the user who builds"),
+            Self::Address => ("address", "an address in memory"),
+            Self::Random => ("random", "random"),
+            Self::Length => ("length", "one goes on where the other ends"),
+            Self::Unknown => ("unknown", "the cause is unclear"),
         }
     }
 }
 
 impl fmt::Display for Cause {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Time => "the time",
-            Self::Order => "the same in another order: of a directory, or of what ran at once",
-            Self::Locale => "the same, sorted by the rules of another locale",
-            Self::Path => "a path of the machine",
-            Self::TemporaryName => "a name made at random",
-            Self::Processors => "the number of processors",
-            Self::HostName => "the name of the machine",
-            Self::Kernel => "the version of the kernel",
-            Self::User => "the user who builds",
-            Self::Address => "an address in memory",
-            Self::Random => "random",
-            Self::Length => "one goes on where the other ends",
-            Self::Unknown => "the cause is unclear",
-        })
+        f.write_str(self.names().1)
     }
 }
 
@@ -101,21 +94,24 @@ pub fn guess(a: &[u8], b: &[u8], offset: usize, known: &Known) -> Cause {
     if let Some(cause) = order(a, b) {
         return cause;
     }
-    let (near_a, near_b) = (around(a, offset), around(b, offset));
+    let [near_a, near_b] = [a, b].map(|bytes| around(bytes, offset, AROUND, |_| true));
     let (word_a, word_b) = (word(a, offset), word(b, offset));
-    if named(&near_a, &near_b, known) {
+    if known
+        .hostnames
+        .as_ref()
+        .is_some_and(|(first, second)| near_a.contains(first) && near_b.contains(second))
+    {
         return Cause::HostName;
     }
     if known.user.is_some_and(|user| near_b.contains(&user.to_string())) {
         return Cause::User;
     }
-    if let Some(cause) = numbers(&word_a, &word_b, known) {
-        return cause;
+    if known.cpus.is_some() && known.cpus == last_number(&word_a).zip(last_number(&word_b)) {
+        return Cause::Processors;
     }
     // A number in the name of a temporary file can look like seconds since 1970.
-    let temporary = |word: &str| word.contains("/tmp/") || word.contains("/dev/shm/");
     let paths = path(&word_a, &word_b);
-    if paths == Some(Cause::TemporaryName) && temporary(&word_a) && temporary(&word_b) {
+    if paths == Some(Cause::TemporaryName) && is_temporary(&word_a) && is_temporary(&word_b) {
         return Cause::TemporaryName;
     }
     if is_version(a, offset)
@@ -156,53 +152,34 @@ pub fn guess(a: &[u8], b: &[u8], offset: usize, known: &Known) -> Cause {
 
 /// Whether both have the same lines, or else words, in different orders.
 fn order(a: &[u8], b: &[u8]) -> Option<Cause> {
-    if a.len() != b.len() || std::str::from_utf8(a).is_err() {
-        return None;
-    }
-    let by_lines = |byte: &u8| *byte == b'\n';
-    let by_words = |byte: &u8| byte.is_ascii_whitespace();
-    for split in [by_lines as fn(&u8) -> bool, by_words] {
-        let list = |bytes: &'_ [u8]| bytes.split(split).map(<[u8]>::to_vec).collect::<Vec<_>>();
-        let (list_a, list_b) = (list(a), list(b));
-        if sorted(&list_a) != sorted(&list_b) {
+    let (a, b) = (str::from_utf8(a).ok().filter(|a| a.len() == b.len())?, str::from_utf8(b).ok()?);
+    for separators in ["\n", "\n\t\x0c\r "] {
+        let lists = [a, b].map(|text| Vec::from_iter(text.split(|c| separators.contains(c))));
+        let [mut first, mut second] = lists.clone();
+        first.sort_unstable();
+        second.sort_unstable();
+        if first != second {
             continue;
         }
-        let plain = |list: &[Vec<u8>]| is_sorted(list, |item| item.to_vec());
-        let folded = |list: &[Vec<u8>]| is_sorted(list, |item| item.to_ascii_lowercase());
-        let other_rules = plain(&list_a) && folded(&list_b) || folded(&list_a) && plain(&list_b);
+        let [a, b] = lists.map(|list| Vec::from_iter(list.into_iter().filter(|item| !item.is_empty())));
+        let is_folded = |list: &[&str]| list.is_sorted_by_key(|item| item.to_ascii_lowercase());
+        // One or two items may be sorted by chance.
+        let other_rules = a.len() > 2 && (a.is_sorted() && is_folded(&b) || is_folded(&a) && b.is_sorted());
         return Some(if other_rules { Cause::Locale } else { Cause::Order });
     }
     None
 }
 
-fn sorted(list: &[Vec<u8>]) -> Vec<&Vec<u8>> {
-    let mut list: Vec<_> = list.iter().collect();
-    list.sort_unstable();
-    list
-}
-
-/// Whether the items, empty ones aside, stand in the order of their keys. One or two may
-/// do so by chance.
-fn is_sorted(list: &[Vec<u8>], key: fn(&[u8]) -> Vec<u8>) -> bool {
-    let keys: Vec<_> = list.iter().filter(|item| !item.is_empty()).map(|item| key(item)).collect();
-    keys.len() > 2 && keys.is_sorted()
-}
-
-fn around(bytes: &[u8], offset: usize) -> String {
-    let from = offset.saturating_sub(AROUND).min(bytes.len());
-    String::from_utf8_lossy(&bytes[from..(offset + AROUND).min(bytes.len())]).into_owned()
+/// The bytes on both sides of `offset` that are `wanted`, at most so many on each.
+fn around(bytes: &[u8], offset: usize, most: usize, wanted: impl Fn(&u8) -> bool) -> String {
+    let before = bytes[..offset].iter().rev().take(most).take_while(|byte| wanted(byte)).count();
+    let after = bytes[offset..].iter().take(most).take_while(|byte| wanted(byte)).count();
+    lossy(&bytes[offset - before..offset + after])
 }
 
 /// The word around `offset`: up to blanks, quotes or bytes that are no characters.
 fn word(bytes: &[u8], offset: usize) -> String {
-    let part = |byte: &&u8| byte.is_ascii_graphic() && !b"\"'()<>{}[],;=|".contains(byte);
-    let before = bytes[..offset.min(bytes.len())].iter().rev().take(200).take_while(part).count();
-    let after = bytes[offset.min(bytes.len())..].iter().take(200).take_while(part).count();
-    String::from_utf8_lossy(&bytes[offset - before..offset + after]).into_owned()
-}
-
-fn named(a: &str, b: &str, known: &Known) -> bool {
-    known.hostnames.as_ref().is_some_and(|(first, second)| a.contains(first) && b.contains(second))
+    around(bytes, offset, 200, |byte| byte.is_ascii_graphic() && !b"\"'()<>{}[],;=|".contains(byte))
 }
 
 /// Whether a text says that it is a machine's name, or writes one behind a user's.
@@ -214,14 +191,13 @@ fn about_hosts(text: &str, word: &str) -> bool {
         && (word.contains('@') || ["host", "machine", "node"].iter().any(|noun| text.contains(noun)))
 }
 
-/// Two words that are what the two builds saw.
-fn numbers(a: &str, b: &str, known: &Known) -> Option<Cause> {
-    let (first, second) = known.cpus?;
-    let last = |word: &str| -> Option<u32> {
-        let digits = word.rfind(|c: char| !c.is_ascii_digit()).map_or(word, |at| &word[at + 1..]);
-        digits.parse().ok()
-    };
-    (last(a) == Some(first) && last(b) == Some(second)).then_some(Cause::Processors)
+/// The number that a word ends in.
+fn last_number(word: &str) -> Option<u32> {
+    word.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+fn is_temporary(path: &str) -> bool {
+    path.contains("/tmp/") || path.contains("/dev/shm/")
 }
 
 fn small(word: &str) -> bool {
@@ -272,10 +248,7 @@ fn is_time(text: &str) -> bool {
 
 /// The letters, digits and `more` characters around `offset`.
 fn token(bytes: &[u8], offset: usize, more: &[u8]) -> String {
-    let part = |byte: &&u8| byte.is_ascii_alphanumeric() || more.contains(byte);
-    let before = bytes[..offset].iter().rev().take(AROUND).take_while(part).count();
-    let after = bytes[offset..].iter().take(AROUND).take_while(part).count();
-    String::from_utf8_lossy(&bytes[offset - before..offset + after]).into_owned()
+    around(bytes, offset, AROUND, |byte| byte.is_ascii_alphanumeric() || more.contains(byte))
 }
 
 /// Days since 1970 that are as far apart as the two clocks were.
@@ -331,7 +304,7 @@ fn path(a: &str, b: &str) -> Option<Cause> {
         return None;
     }
     // Where temporary files are, their names may be of any length; elsewhere of much the same.
-    let place = [a, b].iter().all(|path| path.contains("/tmp/") || path.contains("/dev/shm/"));
+    let place = is_temporary(a) && is_temporary(b);
     let alike = |a: &str, b: &str| place || a.len().abs_diff(b.len()) < 3;
     let mut pairs = a.split('/').zip(b.split('/')).filter(|(a, b)| a != b);
     let temporary = pairs.all(|(a, b)| alike(a, b) && mixed(a) && mixed(b));
@@ -362,9 +335,8 @@ fn is_random(a: &str, b: &str) -> bool {
 
 /// Bytes that are no text and have next to nothing in common.
 fn noise(a: &[u8], b: &[u8], offset: usize) -> bool {
-    let piece = |bytes: &'_ [u8]| bytes[offset.min(bytes.len())..(offset + 16).min(bytes.len())].to_vec();
-    let (a, b) = (piece(a), piece(b));
-    let same = a.iter().zip(&b).filter(|(a, b)| a == b).count();
+    let [a, b] = [a, b].map(|bytes| &bytes[offset..bytes.len().min(offset + 16)]);
+    let same = a.iter().zip(b).filter(|(a, b)| a == b).count();
     a.len() >= 8 && b.len() >= 8 && same <= 3 && !a.iter().all(is_text) && !b.iter().all(is_text)
 }
 

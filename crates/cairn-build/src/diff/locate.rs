@@ -39,11 +39,11 @@ fn within(a: &[u8], b: &[u8], known: &Known, outer: &[String], base: usize) -> C
     let offset = a.iter().zip(b).position(|(a, b)| a != b).unwrap_or(a.len().min(b.len()));
     let is_text = !is_section && is_text(a) && is_text(b);
     let shown = |bytes| if is_text { line_at(bytes, offset) } else { bytes_at(bytes, offset) }.to_vec();
-    let mut parts = inner(part::name(a, offset));
-    parts.retain(|name| !name.is_empty());
+    let (names, is_time) = part::around(a, offset);
+    let parts = [outer, &names].concat();
     let is_opaque = Packing::of(a).is_some() && offset >= 10 || a.starts_with(b"PK\x03\x04");
     let cause = match cause::guess(a, b, offset, known) {
-        _ if part::is_time(a, offset) => Cause::Time,
+        _ if is_time => Cause::Time,
         // Compressed data and checksums look random whatever changed.
         Cause::Random if is_opaque || parts.iter().any(|name| rank(name) == DERIVED) => Cause::Unknown,
         cause => cause,

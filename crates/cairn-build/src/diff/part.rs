@@ -6,92 +6,76 @@
 
 use std::ops::Range;
 
+use cairn_core::text::lossy;
 use elf::{ElfBytes, abi::SHT_NOBITS, endian::AnyEndian, section::SectionHeader};
 
-/// The parts around the byte at `offset`, outermost first, joined by commas.
-pub fn name(file: &[u8], offset: usize) -> String {
-    let mut parts = Vec::new();
-    let (mut file, mut offset) = (file, offset);
-    while let Some(Part { name, inside, .. }) = part(file, offset) {
-        parts.push(name);
-        let Some((start, end)) = inside else { break };
-        (file, offset) = (&file[start..end], offset - start);
-    }
-    parts.join(", ")
-}
-
-/// Whether the format says that this byte belongs to a time.
-pub fn is_time(file: &[u8], offset: usize) -> bool {
-    let (mut file, mut offset) = (file, offset);
-    while let Some(Part { time, inside, .. }) = part(file, offset) {
-        if time {
-            return true;
+/// The names of the parts around the byte at `offset`, outermost first, and whether the format says that it belongs
+/// to a time.
+pub fn around(mut file: &[u8], mut offset: usize) -> (Vec<String>, bool) {
+    let mut names = Vec::new();
+    while let Some(Part { name, range, kind }) =
+        parts(file).into_iter().find(|part| part.range.contains(&offset))
+    {
+        names.push(name);
+        match kind {
+            Kind::Member => (offset, file) = (offset - range.start, &file[range]),
+            Kind::Section => break,
+            Kind::Other { time } => return (names, time.contains(&offset)),
         }
-        let Some((start, end)) = inside else { break };
-        (file, offset) = (&file[start..end], offset - start);
     }
-    false
+    (names, false)
 }
 
 /// The sections of a program, or the members of an `ar` or tar archive, with their places.
 pub fn all(file: &[u8]) -> Vec<(String, Range<usize>)> {
-    if file.starts_with(b"\x7fELF") {
-        return sections(file).unwrap_or_default();
-    }
-    let (mut at, header, padding) = match file.starts_with(b"!<arch>\n") {
-        true => (8, 60, 2),
-        false if file.get(257..262) == Some(b"ustar") => (0, 512, 512),
-        false => return Vec::new(),
-    };
-    let mut found = Vec::new();
-    // Each look starts from the beginning, so their number is limited.
-    for _ in 0..4096 {
-        at += header;
-        let Some(Part { name, inside, .. }) = part(file, at) else { break };
-        if let Some((start, end)) = inside {
-            found.push((name, start..end));
-            at = end.next_multiple_of(padding);
-        }
-    }
-    found
+    let contents = parts(file).into_iter().filter(|part| !matches!(part.kind, Kind::Other { .. }));
+    contents.map(|part| (part.name, part.range)).collect()
 }
 
 /// One of them.
 struct Part {
     name: String,
-    /// A file of its own from here to there.
-    inside: Option<(usize, usize)>,
-    time: bool,
+    /// A header's begins at 0, so that it takes in the padding before it.
+    range: Range<usize>,
+    kind: Kind,
 }
 
-impl Part {
-    fn header(name: &str, time: bool) -> Option<Part> {
-        Some(Part { name: name.to_owned(), inside: None, time })
-    }
+enum Kind {
+    Section,
+    /// A file of its own.
+    Member,
+    Other {
+        time: Range<usize>,
+    },
 }
 
-fn part(file: &[u8], offset: usize) -> Option<Part> {
-    if file.starts_with(b"!<arch>\n") {
-        return archive(file, offset);
-    }
-    if file.starts_with(b"\x7fELF") {
-        return section(file, offset);
-    }
-    if file.starts_with(&[0x1f, 0x8b]) && offset < 10 {
-        return Part::header("gzip header", (4..8).contains(&offset));
-    }
-    if file.starts_with(b"PK\x03\x04") {
-        return zip(file, offset);
-    }
-    if file.get(257..262) == Some(b"ustar") {
-        return tar(file, offset);
-    }
-    None
+/// What ends at `end`, unless an earlier part has it.
+fn other(name: impl Into<String>, end: usize, time: Range<usize>) -> Part {
+    Part { name: name.into(), range: 0..end, kind: Kind::Other { time } }
+}
+
+/// The parts of a file, as far as it can be read. The first that has a byte counts.
+fn parts(file: &[u8]) -> Vec<Part> {
+    let mut parts = Vec::new();
+    match file {
+        _ if file.starts_with(b"!<arch>\n") => archive(file, &mut parts),
+        _ if file.starts_with(b"\x7fELF") => sections(file, &mut parts),
+        [0x1f, 0x8b, ..] => return vec![other("gzip header", 10, 4..8)],
+        _ if file.starts_with(b"PK\x03\x04") => zip(file, &mut parts),
+        _ if file.get(257..262) == Some(b"ustar") => tar(file, &mut parts),
+        _ => None,
+    };
+    parts
+}
+
+/// A member of an `ar` or tar archive, with the header before it.
+fn with_header(name: String, range: Range<usize>, time: Range<usize>) -> [Part; 2] {
+    [other(format!("header of {name}"), range.start, time), Part { name, range, kind: Kind::Member }]
 }
 
 /// `ar`: 60 bytes of header (name 16, time 12, owner 6, group 6, mode 8, size 10, 2), the
 /// content, padded to an even length.
-fn archive(file: &[u8], offset: usize) -> Option<Part> {
+fn archive(file: &[u8], parts: &mut Vec<Part>) -> Option<()> {
     let mut at = 8;
     let mut long_names: &[u8] = b"";
     loop {
@@ -107,12 +91,7 @@ fn archive(file: &[u8], offset: usize) -> Option<Part> {
             }
             name => format!("member {}", member(name, long_names)),
         };
-        if offset < start {
-            return Part::header(&format!("header of {name}"), (at + 16..at + 28).contains(&offset));
-        }
-        if offset < end {
-            return Some(Part { name, inside: Some((start, end)), time: false });
-        }
+        parts.extend(with_header(name, start..end, at + 16..at + 28));
         at = end + end % 2;
     }
 }
@@ -121,7 +100,10 @@ fn archive(file: &[u8], offset: usize) -> Option<Part> {
 fn member<'a>(name: &'a str, long_names: &'a [u8]) -> &'a str {
     let long = name.strip_prefix('/').and_then(|number| number.parse::<usize>().ok());
     match long.and_then(|from| long_names.get(from..)) {
-        Some(rest) => text(rest.split(|byte| matches!(byte, b'/' | b'\n')).next().unwrap_or(rest)),
+        // Every member may name the same place, so no name is read without end.
+        Some(rest) => text(
+            rest[..rest.len().min(4096)].split(|byte| matches!(byte, b'/' | b'\n')).next().unwrap_or(rest),
+        ),
         None => name.trim_end_matches('/'),
     }
 }
@@ -130,14 +112,7 @@ fn text(bytes: &[u8]) -> &str {
     std::str::from_utf8(bytes).unwrap_or_default().trim_end()
 }
 
-fn section(file: &[u8], offset: usize) -> Option<Part> {
-    match sections(file)?.into_iter().find(|(_, range)| range.contains(&offset)) {
-        Some((name, _)) => Part::header(&name, false),
-        None => Part::header(if offset < 64 { "ELF header" } else { "outside every section" }, false),
-    }
-}
-
-fn sections(file: &[u8]) -> Option<Vec<(String, Range<usize>)>> {
+fn sections(file: &[u8], parts: &mut Vec<Part>) -> Option<()> {
     let parsed = ElfBytes::<AnyEndian>::minimal_parse(file).ok()?;
     let (headers, names) = parsed.section_headers_with_strtab().ok()?;
     let section = |header: SectionHeader| {
@@ -145,9 +120,11 @@ fn sections(file: &[u8]) -> Option<Vec<(String, Range<usize>)>> {
         let end =
             start.checked_add(usize::try_from(header.sh_size).ok()?).filter(|end| *end <= file.len())?;
         let name = names.as_ref()?.get(header.sh_name as usize).ok()?;
-        Some((format!("section {name:.200}"), start..end))
+        Some(Part { name: format!("section {name:.200}"), range: start..end, kind: Kind::Section })
     };
-    Some(headers?.iter().skip(1).filter(|header| header.sh_type != SHT_NOBITS).filter_map(section).collect())
+    parts.extend(headers?.iter().skip(1).filter(|header| header.sh_type != SHT_NOBITS).filter_map(section));
+    parts.extend([other("ELF header", 64, 0..0), other("outside every section", usize::MAX, 0..0)]);
+    Some(())
 }
 
 /// A little-endian number of `size` bytes.
@@ -157,41 +134,32 @@ fn number(file: &[u8], at: usize, size: usize) -> Option<usize> {
 }
 
 /// Local headers one behind the other: 30 bytes, name, extra fields, content.
-fn zip(file: &[u8], offset: usize) -> Option<Part> {
+fn zip(file: &[u8], parts: &mut Vec<Part>) -> Option<()> {
     let mut at = 0;
     while file.get(at..at + 4)? == b"PK\x03\x04" {
-        let (name, extra) = (number(file, at + 26, 2)?, number(file, at + 28, 2)?);
-        let start = at + 30 + name + extra;
-        let title = String::from_utf8_lossy(file.get(at + 30..at + 30 + name)?).into_owned();
-        if offset < start {
-            return Part::header(&format!("header of member {title}"), (at + 10..at + 14).contains(&offset));
-        }
+        let end_of_name = at + 30 + number(file, at + 26, 2)?;
+        let (start, name) = (end_of_name + number(file, at + 28, 2)?, lossy(file.get(at + 30..end_of_name)?));
+        parts.push(other(format!("header of member {name}"), start, at + 10..at + 14));
         at = start.checked_add(number(file, at + 18, 4)?)?;
-        if offset < at {
-            return Part::header(&format!("member {title}, compressed"), false);
-        }
+        parts.push(other(format!("member {name}, compressed"), at, 0..0));
     }
-    Part::header("directory of the archive", false)
+    parts.push(other("directory of the archive", usize::MAX, 0..0));
+    Some(())
 }
 
 /// Headers of 512 bytes, contents padded to as many.
-fn tar(file: &[u8], offset: usize) -> Option<Part> {
+fn tar(file: &[u8], parts: &mut Vec<Part>) -> Option<()> {
     let mut at = 0;
     loop {
         let header = file.get(at..at + 512)?;
         if header.iter().all(|byte| *byte == 0) {
-            return Part::header("end of the archive", false);
+            parts.push(other("end of the archive", usize::MAX, 0..0));
+            return Some(());
         }
         let size = usize::from_str_radix(text(&header[124..135]).trim_end_matches('\0'), 8).ok()?;
-        let title = header[..100].split(|byte| *byte == 0).next()?;
-        let title = format!("member {}", String::from_utf8_lossy(title));
-        let (start, end) = (at + 512, (at + 512).checked_add(size)?.min(file.len()));
-        if offset < start {
-            return Part::header(&format!("header of {title}"), (at + 136..at + 148).contains(&offset));
-        }
-        if offset < end {
-            return Some(Part { name: title, inside: Some((start, end)), time: false });
-        }
+        let name = lossy(header[..100].split(|byte| *byte == 0).next()?);
+        let end = (at + 512).checked_add(size)?.min(file.len());
+        parts.extend(with_header(format!("member {name}"), at + 512..end, at + 136..at + 148));
         at = end.next_multiple_of(512);
     }
 }
@@ -199,6 +167,14 @@ fn tar(file: &[u8], offset: usize) -> Option<Part> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn name(file: &[u8], offset: usize) -> String {
+        around(file, offset).0.join(", ")
+    }
+
+    fn is_time(file: &[u8], offset: usize) -> bool {
+        around(file, offset).1
+    }
 
     fn elf() -> Vec<u8> {
         let mut file = vec![0; 64 + 16];

@@ -14,7 +14,10 @@ use std::time::Duration;
 use cairn_core::digest::Digest;
 use cairn_core::image::Config;
 use cairn_core::platform::Platform;
+use cairn_core::text::lossy;
 use cairn_core::tree::Name;
+
+use super::DriverError;
 
 /// The part of `plain/` that runs an engine.
 const FILES: [(&str, &str); 6] = [
@@ -35,16 +38,6 @@ pub enum Foreign {
     Podman,
     /// With or without root.
     Buildah,
-}
-
-/// An engine did not build, or is not there.
-#[derive(Debug, thiserror::Error)]
-#[error("{problem}")]
-pub struct ForeignError {
-    /// The end of what was printed.
-    pub problem: String,
-    /// The program is not installed.
-    pub missing: bool,
 }
 
 impl Foreign {
@@ -72,7 +65,7 @@ impl Foreign {
 
     fn ask(self, word: &str) -> Option<String> {
         let output = Command::new(self.name()).arg(word).stdin(Stdio::null()).output().ok()?;
-        output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
+        output.status.success().then(|| lossy(&output.stdout))
     }
 }
 
@@ -133,31 +126,21 @@ impl Script {
         fs::write(self.0.join("Containerfile"), containerfile)?;
         let output =
             self.command("translate").args(["Containerfile", "work"]).current_dir(&self.0).output()?;
-        Ok((!output.status.success()).then(|| String::from_utf8_lossy(&output.stderr).trim().to_owned()))
+        Ok((!output.status.success()).then(|| lossy(&output.stderr).trim().to_owned()))
     }
 
     /// Builds what was translated and returns the engine's archive. The engine's output goes to `log`.
-    pub fn run(&self, engine: Foreign, log: &Path) -> Result<PathBuf, ForeignError> {
-        if engine.version().is_none() {
-            return Err(ForeignError {
-                problem: format!("{} is not installed", engine.name()),
-                missing: true,
-            });
+    pub fn run(&self, engine: Foreign, log: &Path) -> Result<PathBuf, DriverError> {
+        engine.version().ok_or(DriverError::NotInstalled(engine))?;
+        let _turn = (engine == Foreign::Docker).then(wait_for_daemon).transpose()?;
+        let output = fs::File::options().append(true).open(log)?;
+        let mut command = self.command("run-engine");
+        command.args([self.package(), self.0.join("work"), self.0.join("sources")]);
+        command.env("ENGINE", engine.name()).stdout(output.try_clone()?).stderr(output);
+        if !command.status()?.success() {
+            return Err(DriverError::Failed(engine, crate::logs::tail(log)));
         }
-        let run = || -> io::Result<bool> {
-            let _turn = (engine == Foreign::Docker).then(wait_for_daemon).transpose()?;
-            let log = fs::File::options().append(true).open(log)?;
-            let mut command = self.command("run-engine");
-            command.args([self.package(), self.0.join("work"), self.0.join("sources")]);
-            command.env("ENGINE", engine.name()).stdout(log.try_clone()?).stderr(log);
-            Ok(command.status()?.success())
-        };
-        let problem = match run() {
-            Ok(true) => return Ok(self.0.join("work/engine.tar")),
-            Ok(false) => format!("{} failed:\n{}", engine.name(), crate::logs::tail(log).join("\n")),
-            Err(error) => error.to_string(),
-        };
-        Err(ForeignError { problem, missing: false })
+        Ok(self.0.join("work/engine.tar"))
     }
 
     fn command(&self, script: &str) -> Command {

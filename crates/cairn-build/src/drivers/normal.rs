@@ -6,7 +6,10 @@
 //! the order in which they come; what is in memory is the list of entries.
 
 use cairn_core::digest::{self, Digest};
+use cairn_core::path::split;
+use cairn_core::store::Store;
 use cairn_core::tar::{Entry, Kind, ReadError, Reader, Strictness, WriteError, Writer, order};
+use cairn_core::text::lossy;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom, Write};
@@ -93,7 +96,7 @@ impl Stack {
     /// Whether it has the empty files on which engines mount `/etc/hosts` and the like.
     pub fn has_mount_points(&self) -> bool {
         self.0.values().any(|Node { entry, .. }| {
-            let name = entry.path.rsplit(|byte| *byte == b'/').next().unwrap_or_default();
+            let (_, name) = split(&entry.path);
             let is_empty = entry.kind == Kind::File { size: 0 };
             is_empty && entry.mode == 0o755 && matches!(name, b"hosts" | b"hostname" | b"resolv.conf")
         })
@@ -153,13 +156,7 @@ fn collect(from: impl Read, scratch: &mut impl Write) -> Result<Vec<Node>, Norma
                 Some(content)
             }
             Kind::Hardlink { target } => {
-                let file = by_path.get(target).and_then(|index| nodes.get(*index));
-                let Some(file) = file else {
-                    return Err(NormalError::LinkOut {
-                        path: String::from_utf8_lossy(&entry.path).into_owned(),
-                        target: String::from_utf8_lossy(target).into_owned(),
-                    });
-                };
+                let file = &nodes[*by_path.get(target).ok_or_else(|| link_out(&entry.path, target))?];
                 // Whatever the header of a link says, it has the file's metadata.
                 entry = Entry { path: entry.path, ..file.entry.clone() };
                 file.content
@@ -200,4 +197,13 @@ fn relink(nodes: &mut [Node]) {
             }
         }
     }
+}
+
+fn link_out(path: &[u8], target: &[u8]) -> NormalError {
+    NormalError::LinkOut { path: lossy(path), target: lossy(target) }
+}
+
+/// A file without a name.
+pub(super) fn scratch(store: &Store) -> Result<File, NormalError> {
+    Ok(File::create_new(store.tmp_dir()?.path().join("contents"))?)
 }

@@ -1,9 +1,9 @@
 //! One package, from its definition to its image and the record of it.
 
-use std::time::{Instant, SystemTime, UNIX_EPOCH};
+use std::time::{Instant, UNIX_EPOCH};
 
-use cairn_core::digest::Digest;
-use cairn_core::image::{self, Config};
+use cairn_core::image::Image;
+use cairn_core::image::{self};
 use cairn_core::plan::{Base, ImageRef, Plan};
 
 use super::measured::StepTime;
@@ -38,7 +38,7 @@ impl Package<'_> {
         let plan = self.plan(None)?;
         let (layers, steps, lineage) = match self.engine.options.foreign {
             None => {
-                let mut build = Build::new(self, &plan, true);
+                let mut build = Build::new(self, &plan);
                 let files = build.run();
                 if self.source.application.is_some() {
                     super::last_build::remember(self, &build.found)?;
@@ -61,14 +61,23 @@ impl Package<'_> {
             Base::Image(base) if self.source.application.is_some() => Some(self.image(base)?),
             _ => None,
         };
-        let mut built = self.seal(config, &layers, base.as_deref(), started)?;
+        let date = self.source.application.as_ref().map(|application| application.date.clone());
+        let assembled = image::assemble_on(config, &layers, base.as_deref(), &date.unwrap_or_default());
+        let store = &self.engine.store;
+        let image = Image {
+            config_digest: store.put_blob(&assembled.config_bytes)?,
+            manifest: store.put_blob(&assembled.manifest_bytes)?,
+            config: config.clone(),
+            layers,
+        };
+        let mut built = self.built(&image, started);
         built.record.host = self.engine.host(lineage);
         if let Some(steps) = steps {
             built.steps = StepTime::sum(&steps);
             built.record.cpu_milliseconds =
                 StepTime::cpu_sum(&steps).map(|seconds| (seconds * 1000.0) as i64);
         }
-        built.record.save(&self.engine.store)?;
+        built.record.save(store)?;
         Ok(built)
     }
 
@@ -88,15 +97,11 @@ impl Package<'_> {
         let image = workers.build(&order);
         let image = image.map_err(|said| Error::Remote { package: self.name.clone(), said })?;
         let Some(image) = image else { return Ok(None) };
-        let record = BuildRecord {
-            engine: "remote".to_owned(),
-            // This origin keeps the image out of every vote, which must rest on a build of the signer's own.
-            origin: Origin::Remote,
-            ..self.record(&image.config, image.manifest, image.config_digest, &image.layers, started)
-        };
-        record.save(&self.engine.store)?;
-        let seconds = started.elapsed().as_secs_f64();
-        Ok(Some(Built { cached: false, seconds, steps: seconds, record, is_displaced: false }))
+        let mut built = self.built(&image, started);
+        // This origin keeps the image out of every vote, which must rest on a build of the signer's own.
+        (built.record.engine, built.record.origin) = ("remote".to_owned(), Origin::Remote);
+        built.record.save(&self.engine.store)?;
+        Ok(Some(built))
     }
 
     /// The layers as another engine makes them.
@@ -109,11 +114,7 @@ impl Package<'_> {
                 engine.name()
             ));
         }
-        let digest = |image: &ImageRef| match image {
-            ImageRef::Package(name) => self.needs.get(name).map(|built| built.record.image),
-            ImageRef::Digest { digest, .. } => Some(*digest),
-        };
-        let image = |image: &ImageRef| Some((digest(image)?, self.image(image).ok()?));
+        let image = |image: &ImageRef| self.image(image).ok();
         let mut logs = Logs::new(&self.engine.store, self.source);
         let text = format!("{} build", engine.name());
         let (mut entry, _) = logs.start(self.name.as_str(), &text)?;
@@ -132,49 +133,25 @@ impl Package<'_> {
         built.map_err(|source| Error::Foreign { package: self.name.clone(), source: Box::new(source) })
     }
 
-    /// Writes the image's documents and the record.
-    fn seal(
-        &self,
-        config: &Config,
-        layers: &[image::Layer],
-        base: Option<&image::Image>,
-        started: Instant,
-    ) -> Result<Built, Error> {
-        let store = &self.engine.store;
-        let date = self.source.application.as_ref().map(|application| application.date.clone());
-        let assembled = image::assemble_on(config, layers, base, &date.unwrap_or_default());
-        store.put_blob(&assembled.config_bytes)?;
-        store.put_blob(&assembled.manifest_bytes)?;
-        let (manifest, config_digest) = (assembled.manifest_digest, assembled.config_digest);
-        let record = self.record(config, manifest, config_digest, layers, started);
-        let seconds = started.elapsed().as_secs_f64();
-        Ok(Built { cached: false, seconds, steps: seconds, record, is_displaced: false })
-    }
-
-    fn record(
-        &self,
-        config: &Config,
-        image: Digest,
-        config_digest: Digest,
-        layers: &[image::Layer],
-        started: Instant,
-    ) -> BuildRecord {
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        BuildRecord {
+    /// The package as built here and now.
+    fn built(&self, image: &Image, started: Instant) -> Built {
+        let (config, seconds) = (&image.config, started.elapsed().as_secs_f64());
+        let record = BuildRecord {
             name: self.name.clone(),
             version: config.labels.get(VERSION).cloned().unwrap_or_default(),
             definition: self.definition,
-            image,
-            config: config_digest,
-            layers: layers.iter().map(|layer| layer.digest).collect(),
+            image: image.manifest,
+            config: image.config_digest,
+            layers: image.layers.iter().map(|layer| layer.digest).collect(),
             platform: format!("{}/{}", config.os, config.architecture),
             engine: self.engine.name().to_owned(),
             origin: self.local_origin(),
-            finished: now.as_secs() as i64,
-            milliseconds: started.elapsed().as_millis() as i64,
+            finished: UNIX_EPOCH.elapsed().unwrap_or_default().as_secs() as i64,
+            milliseconds: (seconds * 1000.0) as i64,
             cpu_milliseconds: None,
             host: Vec::new(),
-        }
+        };
+        Built { cached: false, seconds, steps: seconds, record, is_displaced: false }
     }
 }
 

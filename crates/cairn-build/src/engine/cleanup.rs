@@ -41,11 +41,11 @@ pub fn trails(recipe: &Recipe) -> BTreeMap<u32, Digest> {
                 continue;
             }
             let mut key = Key::new("trail");
-            key.bytes(trail.as_bytes()).text(&instruction.text);
+            key.digest(&trail).text(&instruction.text);
             for (_, source) in
                 stages.iter().filter(|(name, _)| instruction.text.contains(&format!("from={name}")))
             {
-                key.bytes(source.as_bytes());
+                key.digest(source);
             }
             trail = key.finish();
             found.insert(instruction.span.start, trail);
@@ -63,9 +63,7 @@ fn uses(package: &tree::Package) -> BTreeSet<Use> {
 
 /// The key of the mark on a tree that somebody is working with.
 fn mark(tree: &Digest) -> Digest {
-    let mut key = Key::new("kept tree");
-    key.bytes(tree.as_bytes());
-    key.finish()
+    Key::of("kept tree", tree)
 }
 
 /// The removals of one build.

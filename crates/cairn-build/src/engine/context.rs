@@ -31,7 +31,7 @@ pub fn add_sources(key: &mut Key, sources: &[String], view: &View) -> io::Result
 }
 
 fn add_node(key: &mut Key, node: &Node, view: &View) -> io::Result<()> {
-    key.bytes(&node.path).number(view.mode(node).into());
+    key.bytes(&node.path).number(view.mode(node));
     if node.meta.is_dir() {
         view.children(node)?.iter().try_for_each(|child| add_node(key, child, view))?;
         key.text("end");
@@ -44,7 +44,7 @@ fn add_node(key: &mut Key, node: &Node, view: &View) -> io::Result<()> {
         end = view.lookup(&node.path, true).unwrap_or_default();
     }
     if let Some(FileKind::File { digest, .. }) = end.and_then(|end| view.listed(&end)) {
-        key.bytes(digest.as_bytes());
+        key.digest(digest);
     }
     Ok(())
 }
@@ -61,9 +61,7 @@ pub fn add_reached(key: &mut Key, sources: &[String], files: &[FileEntry]) {
     for FileEntry { path, kind } in files.iter().filter(|file| reach.includes(&file.path)) {
         key.text(path);
         match kind {
-            FileKind::File { digest, executable } => {
-                key.text("file").bytes(digest.as_bytes()).number((*executable).into())
-            }
+            FileKind::File { digest, executable } => key.text("file").digest(digest).number(*executable),
             FileKind::Link { target } => key.text("link").text(target),
             FileKind::EmptyDir => key.text("directory"),
         };

@@ -1,18 +1,19 @@
 //! COPY, ADD and WORKDIR: from the plan to a tree.
 
 use std::fs;
+use std::time::Duration;
 
 use cairn_core::digest::Digest;
 use cairn_core::plan::{self, CopyFrom, ImageRef};
 
 use super::context::is_root;
+use super::package::Package;
 use super::stage::{Build, CurrentStep, Files, Made, Output, is_linked};
 use crate::chain::Chain;
-use crate::copy::upper::{Content, Upper};
+use crate::copy::upper::Upper;
 use crate::copy::{Copy, archive};
 use crate::error::Cause;
 use crate::owner::Owner;
-use crate::progress::Event;
 use crate::steps::Key;
 use crate::times::{Origins, Undated};
 use crate::users;
@@ -37,23 +38,13 @@ impl Build<'_> {
             self.done(at, None, true);
             return Ok(());
         }
-        let below = self.package.engine.trees.view(&files.chain)?;
-        let owner = op.chown.as_ref().map(|who| users::resolve(who, &below)).transpose()?;
-        let link = is_linked(&at.step.op);
-        let mut key = Key::new("copy 1");
-        key.number(at.output as u64).number(link.into());
-        // `--link` makes the result independent of the files below, so they stay out of its key.
-        if !link {
-            key.digests(&files.chain.ids());
-        }
+        let (mut key, below, owner) = self.begin("copy 1", at, &op.chown, &files.chain)?;
         key.text(if from.is_some() { "chain" } else { "context" });
         self.add_sources(&mut key, from.as_ref(), &op.sources)?;
         key.texts(&op.sources);
-        key.list(&op.inline, |key, file| {
-            key.text(&file.name).bytes(&file.data);
-        });
+        key.list(&op.inline, |key, file| key.text(&file.name).bytes(&file.data));
         key.texts(&op.exclude);
-        key.text(&op.dest).number(op.parents.into()).number(op.unpack.into());
+        key.text(&op.dest).number(op.parents).number(op.unpack);
         add_attributes(&mut key, owner, op.chmod.as_ref());
         let copy = Copy {
             origin: self.origin(&op.from),
@@ -72,13 +63,44 @@ impl Build<'_> {
         // `reproduce` reads no lock file, and knows its mount only as a context that is pinned under its own name.
         from.is_undated = matches!(&op.from, CopyFrom::Image(ImageRef::Digest { name, digest })
             if name == "directory" || self.package.source.recipe.contexts.get(name) == Some(&format!("{name}@{digest}")));
-        let nothing = self.package.engine.trees.nothing();
-        let key = self.dated(finish(key, at, op.unpack));
-        self.produce(at, key, files, |build, root| {
-            let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
-            copy.run(&from, &mut upper)?;
-            build.origins = upper.take_origins();
-            Ok(Made::by_copying(upper.finish()?))
+        self.write(at, finish(key, at, op.unpack), files, &below, |_, upper| Ok(copy.run(&from, upper)?))
+    }
+
+    /// The start of a copy's key, the files that it is laid over, and its owner.
+    fn begin(
+        &self,
+        kind: &str,
+        at: CurrentStep<'_>,
+        chown: &Option<plan::Account>,
+        chain: &Chain,
+    ) -> Result<(Key, View, Option<Owner>), Cause> {
+        let trees = &self.package.engine.trees;
+        let (mut key, below) = (Key::new(kind), trees.view(chain)?);
+        let owner = chown.as_ref().map(|who| users::resolve(who, &below)).transpose()?;
+        let link = is_linked(&at.step.op);
+        key.number(at.output as u64).number(link);
+        // `--link` makes the result independent of the files below, so they stay out of its key.
+        if link {
+            return Ok((key, trees.nothing(), owner));
+        }
+        key.digests(&chain.ids());
+        Ok((key, below, owner))
+    }
+
+    /// [`Build::produce`] for a step that only adds files to `below`, and runs no command.
+    fn write(
+        &mut self,
+        at: CurrentStep<'_>,
+        key: Digest,
+        files: &mut Files,
+        below: &View,
+        write: impl FnOnce(&Self, &mut Upper) -> Result<(), Cause>,
+    ) -> Result<(), Cause> {
+        self.produce(at, self.dated(key), files, |build, root| {
+            let mut upper = Upper::new(root.to_owned(), below)?;
+            write(build, &mut upper)?;
+            let origins = std::mem::take(&mut upper.origins);
+            Ok(Made { links: upper.finish()?, origins, plain: true, command_cpu_time: Some(Duration::ZERO) })
         })
     }
 
@@ -87,11 +109,13 @@ impl Build<'_> {
     fn undated(&self, at: CurrentStep<'_>, from: Option<&Chain>) -> Vec<Option<Undated>> {
         let engine = self.package.engine;
         let undated = |tree: Digest| {
-            let stored = match self.package.source.application {
-                Some(_) => engine.store.get_step(&Origins::key(&tree)).ok().flatten(),
-                None => None,
-            };
-            Undated { tree, origins: stored.and_then(|bytes| Origins::decode(&bytes)).unwrap_or_default() }
+            let stored = self
+                .package
+                .source
+                .application
+                .as_ref()
+                .and_then(|_| Origins::load(&engine.store, &tree).ok()?);
+            Undated { tree, origins: stored.unwrap_or_default() }
         };
         match from {
             _ if !self.keeps_origins(at) => Vec::new(),
@@ -109,9 +133,7 @@ impl Build<'_> {
         if below.trees().is_empty() {
             return Ok(true);
         }
-        let mut key = Key::new("stackable 1");
-        key.digests(&below.ids()).digests(&from.ids());
-        let key = key.finish();
+        let key = Key::new("stackable 1").digests(&below.ids()).digests(&from.ids()).finish();
         let store = &self.package.engine.store;
         match store.get_step(&key)?.as_deref() {
             Some(b"yes") => return Ok(true),
@@ -135,44 +157,22 @@ impl Build<'_> {
         op: &plan::Fetch,
         files: &mut Files,
     ) -> Result<(), Cause> {
-        let below = self.package.engine.trees.view(&files.chain)?;
-        let owner = op.chown.as_ref().map(|who| users::resolve(who, &below)).transpose()?;
-        let link = is_linked(&at.step.op);
-        let mut key = Key::new("fetch 1");
-        key.number(at.output as u64).number(link.into());
-        if !link {
-            key.digests(&files.chain.ids());
-        }
-        key.bytes(op.checksum.as_bytes()).text(&op.file_name).text(&op.dest);
-        key.number(op.unpack.into());
+        let (mut key, below, owner) = self.begin("fetch 1", at, &op.chown, &files.chain)?;
+        key.digest(&op.checksum).text(&op.file_name).text(&op.dest);
+        key.number(op.unpack);
         add_attributes(&mut key, owner, op.chmod.as_ref());
         let copy =
             Copy { owner, mode: op.chmod.as_ref(), ..Copy::plain(op.source.to_string(), &[], &op.dest) };
-        let nothing = self.package.engine.trees.nothing();
-        let key = self.dated(finish(key, at, op.unpack));
-        self.produce(at, key, files, |build, root| {
-            let mut file = fs::File::open(build.fetch(op)?)?;
-            let mut upper = Upper::new(root.to_owned(), if link { &nothing } else { &below })?;
-            let unpacked = op.unpack && archive::unpack_file(&copy, &mut file, &op.file_name, &mut upper)?;
-            if !unpacked {
-                let name = op.file_name.as_bytes();
-                let mut origin = Key::new("download");
-                origin.bytes(op.checksum.as_bytes()).text(&op.source.to_string());
-                copy.bytes(&mut upper, name, &mut Content::File(&file), 0o600, origin.finish())?;
+        self.write(at, finish(key, at, op.unpack), files, &below, |build, upper| {
+            let Package { engine, name, .. } = build.package;
+            let mut told = engine.tell_fetch(name, &op.source);
+            let mut file = fs::File::open(engine.sources.fetch(&op.source, &op.checksum, &mut told)?)?;
+            if op.unpack && archive::unpack_file(&copy, &mut file, &op.file_name, upper)? {
+                return Ok(());
             }
-            build.origins = upper.take_origins();
-            Ok(Made::by_copying(upper.finish()?))
+            let origin = Key::new("download").digest(&op.checksum).text(&op.source.to_string()).finish();
+            Ok(copy.bytes(upper, op.file_name.as_bytes(), file, 0o600, origin)?)
         })
-    }
-
-    fn fetch(&self, op: &plan::Fetch) -> Result<std::path::PathBuf, Cause> {
-        let location = op.source.to_string();
-        let mut told = |bytes, total| {
-            let package = self.package.name.clone();
-            let location = location.clone();
-            self.package.tell(&Event::Fetch { package, location, bytes, total });
-        };
-        Ok(self.package.engine.sources.fetch(&op.source, &op.checksum, &mut told)?)
     }
 
     /// Executes a WORKDIR.
@@ -192,28 +192,22 @@ impl Build<'_> {
         let mut key = Key::new("mkdir 1");
         key.number(at.output as u64).digests(&files.chain.ids()).text(&op.path);
         add_attributes(&mut key, owner, None);
-        self.produce(at, self.dated(key.finish()), files, |_, root| {
-            let mut upper = Upper::new(root.to_owned(), &below)?;
+        self.write(at, key.finish(), files, &below, |_, upper| {
             upper.make_directories(op.path.as_bytes(), owner.unwrap_or((0, 0)))?;
-            Ok(Made::by_copying(upper.finish()?))
+            Ok(())
         })
     }
 }
 
 /// Copies that unpack, or that make a layer above others, have keys of a second kind.
 fn finish(key: Key, at: CurrentStep<'_>, unpack: bool) -> Digest {
-    if at.output != Output::Layer && !unpack {
-        return key.finish();
-    }
-    let mut second = Key::new("copy 2");
-    second.bytes(key.finish().as_bytes());
-    second.finish()
+    if at.output == Output::Layer || unpack { Key::of("copy 2", &key.finish()) } else { key.finish() }
 }
 
 fn add_attributes(key: &mut Key, owner: Option<Owner>, mode: Option<&plan::Mode>) {
     match owner {
         None => key.text("kept"),
-        Some((user, group)) => key.number(user.into()).number(group.into()),
+        Some((user, group)) => key.number(user).number(group),
     };
     key.text(&format!("{mode:?}"));
 }

@@ -3,6 +3,7 @@
 use std::fs;
 use std::io;
 
+use cairn_core::plan::SourceUrl;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_sandbox::{Emulation, Request};
@@ -13,6 +14,23 @@ use crate::error::Cause;
 use crate::progress::Event;
 
 impl Engine {
+    /// Passes on how far the download of a source of `package` has come.
+    pub(super) fn tell_fetch(
+        &self,
+        package: &Name,
+        source: &SourceUrl,
+    ) -> impl FnMut(u64, Option<u64>) + use<> {
+        let (progress, package, location) = (self.progress.clone(), package.clone(), source.to_string());
+        move |bytes, total| {
+            progress.event(&Event::Fetch {
+                package: package.clone(),
+                location: location.clone(),
+                bytes,
+                total,
+            })
+        }
+    }
+
     pub fn is_emulating(&self) -> bool {
         self.tree.platform != Platform::NATIVE
     }
@@ -32,14 +50,7 @@ impl Engine {
             )
             .into());
         }
-        let mut told = |bytes, total| {
-            self.progress.event(&Event::Fetch {
-                package: package.clone(),
-                location: emulator::source().to_string(),
-                bytes,
-                total,
-            });
-        };
+        let mut told = self.tell_fetch(package, &emulator::source());
         let directory = emulator::directory(&self.store, &self.trees, self.sources.as_ref(), &mut told)?;
         let mut emulation =
             Emulation { directory, cpu: self.options.circumstances.emulated_cpu, ..Emulation::default() };

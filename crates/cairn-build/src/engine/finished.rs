@@ -1,16 +1,17 @@
 //! What is finished: looked up, never built.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use cairn_core::digest::Digest;
 use cairn_core::graph::{self, Node};
 use cairn_core::store::Store;
+use cairn_core::text::lossy;
 use cairn_core::tree::Name;
 
+use super::Finished;
 use super::pulled::{self, Prebuilt};
-use super::schedule::Task;
-use super::{Built, Engine, order};
+use super::{Built, Engine};
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::error::Error;
 use crate::record::{BuildRecord, Origin};
@@ -18,70 +19,53 @@ use crate::record::{BuildRecord, Origin};
 impl Engine {
     /// The last build of the package as it is now, if there is one.
     pub fn finished(&self, name: &Name) -> Result<Option<Arc<Built>>, Error> {
-        let order = graph::order(&self.tree, std::slice::from_ref(name))?;
-        Ok(self.look_up(order)?.remove(name))
+        Ok(self.look_up(&graph::order(&self.tree, std::slice::from_ref(name))?, false)?.remove(name))
     }
 
     /// The same for many packages and all they need, in one go. What is not finished, or
     /// cannot be built at all, is left out.
-    pub fn finished_all(&self, names: &[Name]) -> Result<BTreeMap<Name, Arc<Built>>, Error> {
-        let sound = order::sound(&self.tree);
-        let names: Vec<Name> = names.iter().filter(|name| sound.contains(name)).cloned().collect();
-        self.look_up(graph::order(&self.tree, &names)?)
+    pub fn finished_all(&self, names: &[Name]) -> Result<Finished, Error> {
+        let sound = graph::sound(&self.tree);
+        let names: Vec<Name> =
+            names.iter().filter(|name| sound.binary_search(name).is_ok()).cloned().collect();
+        self.look_up(&graph::order(&self.tree, &names)?, false)
     }
 
-    fn look_up(&self, order: Vec<Node>) -> Result<BTreeMap<Name, Arc<Built>>, Error> {
-        let mut done: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
-        let alone = self.alone()?;
-        for node in order {
-            let needs: Option<Vec<_>> = node.needs.iter().map(|need| done.get(need).cloned()).collect();
-            let built = match (alone.get(&node.name), needs) {
-                (Some(alone), _) => Some(Built::before(alone.record.clone())),
-                (None, Some(needs)) => self.package(&node.name, needs).finished()?,
-                (None, None) => None,
+    /// What is finished of `order`; `for_build`, what a build with these options may take as it is.
+    pub(super) fn look_up(&self, order: &[Node], for_build: bool) -> Result<Finished, Error> {
+        let (mut done, alone) = (Finished::new(), self.alone()?);
+        for Node { name, needs } in order {
+            let given =
+                self.imported.get(name).filter(|_| for_build).or(alone.get(name).map(|alone| &alone.record));
+            let built = match (given, needs.iter().map(|need| done.get(need).cloned()).collect()) {
+                (Some(record), _) => Some(Built::before(record.clone())),
+                (None, Some(needs)) if !for_build || self.reuses(name) => {
+                    self.package(name, needs).finished()?
+                }
+                _ => None,
             };
-            if let Some(built) = built {
-                done.insert(node.name, Arc::new(built));
-            }
+            done.extend(built.map(|built| (name.clone(), Arc::new(built))));
         }
         Ok(done)
     }
 
     /// What a build of `targets` would have to build, in order.
     pub fn unfinished(&self, targets: &[Name]) -> Result<Vec<Name>, Error> {
-        let (names, tasks) = self.tasks(targets)?;
-        let done = self.known(&names, &tasks)?;
-        let left = names.iter().zip(&done).filter(|(_, built)| built.is_none());
-        let left = left.map(|(name, _)| name.clone()).collect();
-        *self.looked.lock().expect("no panic while it is held") = Some((names, done));
+        let order = self.order(targets)?;
+        let done = self.look_up(&order, true)?;
+        let left =
+            order.iter().map(|node| node.name.clone()).filter(|name| !done.contains_key(name)).collect();
+        *self.looked.lock().expect("no panic while it is held") = Some((order, done));
         Ok(left)
-    }
-
-    /// All that a build may take as it is, by place in `names`.
-    pub(super) fn known(&self, names: &[Name], tasks: &[Task]) -> Result<Vec<Option<Arc<Built>>>, Error> {
-        let mut done: Vec<Option<Arc<Built>>> = Vec::with_capacity(names.len());
-        let alone = self.alone()?;
-        for (name, task) in names.iter().zip(tasks) {
-            let needs: Option<Vec<_>> = task.needs.iter().map(|need| done[*need].clone()).collect();
-            let imported = self.imported.get(name).or(alone.get(name).map(|alone| &alone.record));
-            let imported = imported.cloned().map(Built::before);
-            let built = match needs.filter(|_| imported.is_none() && self.reuses(name)) {
-                None => imported,
-                Some(needs) => self.package(name, needs).finished()?,
-            };
-            done.push(built.map(Arc::new));
-        }
-        Ok(done)
     }
 
     /// What the store must keep for the packages of the tree as they are now: for
     /// [`Store::gc`]. A package that is not finished keeps its sources and the steps
     /// that are done, a finished one its image.
     pub fn roots(&self) -> Result<Vec<Digest>, Error> {
-        let sound: Vec<Name> = order::sound(&self.tree).into_iter().cloned().collect();
-        let order = graph::order(&self.tree, &sound)?;
+        let order = graph::order(&self.tree, &graph::sound(&self.tree))?;
         let mut roots = vec![crate::emulator::checksum(), crate::emulator::tree(), self.speed.key];
-        let mut finished: BTreeMap<Name, Arc<Built>> = BTreeMap::new();
+        let mut finished = Finished::new();
         let alone = self.alone()?;
         if !alone.is_empty() {
             roots.push(pulled::any());
@@ -103,7 +87,8 @@ impl Engine {
                 built = package.finished()?;
                 // An upstream suite shares its package's steps, which would otherwise stay until it has run.
                 if built.is_none() && !node.name.is_upstream_test() {
-                    roots.extend(self.begun(&package));
+                    // A definition that cannot be planned has no steps.
+                    roots.extend(package.begun().unwrap_or_default());
                 }
             }
             if built.is_none() {
@@ -127,11 +112,7 @@ impl Engine {
 
     /// A build that does not count now but may later: one by another engine, or one on an input that must be
     /// built again and is expected to keep its recorded digest.
-    fn built_earlier(
-        &self,
-        node: &Node,
-        finished: &BTreeMap<Name, Arc<Built>>,
-    ) -> Result<Option<BuildRecord>, Error> {
+    fn built_earlier(&self, node: &Node, finished: &Finished) -> Result<Option<BuildRecord>, Error> {
         let image =
             |need: &Name| finished.get(need).map(|built| built.record.image).or_else(|| self.recorded(need));
         let inputs = node.needs.iter().map(|need| Some((need.clone(), image(need)?))).collect();
@@ -149,8 +130,7 @@ pub fn roots_except(store: &Store, readable: &[Name]) -> Result<Vec<Digest>, Err
     let kept: BTreeSet<Digest> =
         records.iter().filter(|(_, value)| is_kept(value)).map(|(key, _)| *key).collect();
     // A pulled image is found through a record that holds the key of its own.
-    let leads_there =
-        |value: &[u8]| String::from_utf8_lossy(value).parse::<Digest>().is_ok_and(|key| kept.contains(&key));
+    let leads_there = |value: &[u8]| lossy(value).parse::<Digest>().is_ok_and(|key| kept.contains(&key));
     let pointers = records.iter().filter(|(_, value)| leads_there(value)).map(|(key, _)| *key);
     Ok(pointers.chain(kept.iter().copied()).chain([pulled::any()]).collect())
 }

@@ -14,9 +14,7 @@ use crate::steps::Key;
 
 /// The record that names all of it, for the application in `dir`.
 pub fn key(dir: &Path) -> Digest {
-    let mut key = Key::new("last build of an application");
-    key.bytes(dir.as_os_str().as_encoded_bytes());
-    key.finish()
+    Key::new("last build of an application").path(dir).finish()
 }
 
 pub(super) fn remember(package: &Package<'_>, steps: &[Digest]) -> Result<(), Error> {

@@ -11,10 +11,14 @@
 use std::fs::{self, File, OpenOptions};
 use std::io::{self, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::UNIX_EPOCH;
 
 use cairn_core::digest::Digest;
+use cairn_core::disk::entries;
+use cairn_core::disk::file_name;
+use cairn_core::disk::if_present;
 use cairn_core::store::{Guard, Lock, Store, lock};
+use cairn_core::text::lossy;
 use cairn_core::tree::{Name, Package};
 
 /// How many earlier builds of a name keep their logs, if they were made in other places.
@@ -70,7 +74,7 @@ impl<'a> Logs<'a> {
         // It gets its name once it is locked, so that no other build takes it for an earlier one.
         let tmp = self.store.tmp_dir().map_err(io::Error::other)?;
         let index = lock::acquire(&tmp.path().join("index"), Lock::Exclusive).map_err(io::Error::other)?;
-        let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_nanos();
+        let now = UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos();
         let all = self.store.logs().join(self.name.flat());
         let directory = all.join(format!("{now:016x}-{}", self.place));
         fs::create_dir_all(all)?;
@@ -106,7 +110,7 @@ impl<'a> Logs<'a> {
     }
 
     fn note(&self, entry: &Entry) -> io::Result<()> {
-        let file = entry.path.file_name().unwrap_or_default().to_string_lossy();
+        let file = file_name(&entry.path);
         let line = format!("{file}\t{}\t{}\t{}\n", entry.state, entry.place, entry.text);
         OpenOptions::new().append(true).open(entry.path.with_file_name("index"))?.write_all(line.as_bytes())
     }
@@ -122,10 +126,7 @@ fn is_from(build: &Path, place: &str) -> bool {
 
 /// The directories of the builds of `name`, newest first.
 fn builds(store: &Store, name: &Name) -> Vec<PathBuf> {
-    let entries = fs::read_dir(store.logs().join(name.flat())).into_iter().flatten().flatten();
-    let mut found: Vec<_> = entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
-    found.sort_by(|a, b| b.cmp(a));
-    found
+    entries(store.logs().join(name.flat())).into_iter().rev().filter(|path| path.is_dir()).collect()
 }
 
 /// The directory of the last build of `name` that ran something: of the package in `dir`, or else of any.
@@ -143,10 +144,7 @@ pub fn is_running(build: &Path) -> bool {
 /// The steps of the build with this directory, in order.
 pub fn list(directory: &Path) -> io::Result<Vec<Entry>> {
     let is_over = !is_running(directory);
-    let index = match fs::read_to_string(directory.join("index")) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
-        index => index?,
-    };
+    let index = if_present(fs::read_to_string(directory.join("index")))?.unwrap_or_default();
     let mut entries: Vec<Entry> = Vec::new();
     for line in index.lines() {
         let mut fields = line.splitn(4, '\t');
@@ -176,7 +174,7 @@ pub fn tail(path: &Path) -> Vec<String> {
     };
     // A log that cannot be read must not hide the error it belongs to.
     let end = read().unwrap_or_default();
-    let text = String::from_utf8_lossy(&end);
+    let text = lossy(&end);
     let lines: Vec<&str> = text.lines().collect();
     let (above, last) = lines.split_at(lines.len().saturating_sub(TAIL_LINES));
     let errors = above.iter().filter(|line| is_compilers_error(line)).take(ERRORS_ABOVE);

@@ -76,16 +76,13 @@ pub(super) fn disk_usage(root: &Path) -> u64 {
 }
 
 pub(super) fn times_key(definition: &Digest) -> Digest {
-    let mut key = Key::new("step times");
-    key.bytes(definition.as_bytes());
-    key.finish()
+    Key::of("step times", definition)
 }
 
 impl Engine {
     /// What the package took when it was last built here from nothing.
     pub fn sizes(&self, name: &Name) -> Option<Sizes> {
-        let bytes = self.store.get_step(&self.sizes_key(name)).ok()??;
-        Sizes::parse(std::str::from_utf8(&bytes).ok()?.split(' '), 1)
+        Sizes::parse(self.store.get_parsed::<String>(&self.sizes_key(name)).ok()??.split(' '), 1)
     }
 
     /// Estimates are kept by name, and a stand-in has the name of a package that may take far more.
@@ -94,9 +91,7 @@ impl Engine {
     }
 
     pub(super) fn sizes_key(&self, name: &Name) -> Digest {
-        let mut key = Key::new("sizes");
-        key.text(name.as_str()).platform(self.tree.platform);
-        key.finish()
+        Key::new("sizes").text(name.as_str()).platform(self.tree.platform).finish()
     }
 }
 
@@ -120,7 +115,7 @@ impl Package<'_> {
 
     /// `steps`, which are those of whole stages, with the times of the finished build. `None` if it lacks one.
     pub(super) fn recall_times(&self, mut steps: Vec<StepTime>) -> Option<Vec<StepTime>> {
-        let text = String::from_utf8(self.engine.store.get_step(&times_key(&self.definition)).ok()??).ok()?;
+        let text: String = self.engine.store.get_parsed(&times_key(&self.definition)).ok()??;
         let mut lines = text.lines().map(|line| line.splitn(3, ' ').collect::<Vec<_>>());
         for one in &mut steps {
             let line = lines.find(|line| line.get(2) == Some(&one.step.stage.as_str()))?;

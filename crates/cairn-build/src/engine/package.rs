@@ -145,9 +145,7 @@ impl Package<'_> {
 
     /// Names the work on this package in this directory, which goes on from one edit to the next.
     pub(super) fn attempt(&self) -> Digest {
-        let mut key = Key::new("attempt");
-        key.bytes(self.source.dir.as_os_str().as_encoded_bytes()).text(self.source.log_name().as_str());
-        key.finish()
+        Key::new("attempt").path(&self.source.dir).text(self.source.log_name().as_str()).finish()
     }
 
     /// Claims a tree until this is dropped. That must come before asking whether the tree is there.
@@ -169,7 +167,7 @@ impl Package<'_> {
             configs.insert(image.clone(), self.image(image)?.config.clone());
         }
         let base = |image: &ImageRef| configs.get(image).cloned();
-        let plan = plan::plan(&self.source.recipe, target, &self.source.args, &base).map_err(recipe)?;
+        let plan = plan::plan(&self.source.recipe, target, &self.source.args, &base).map_err(Box::new)?;
         // A stage that only names an image, to copy from, may be for any platform.
         let platform = self.source.platform();
         for (place, stage) in plan.stages.iter().enumerate() {
@@ -209,8 +207,4 @@ impl Package<'_> {
     pub fn tell(&self, event: &Event) {
         self.engine.progress.event(event);
     }
-}
-
-fn recipe(error: cairn_core::containerfile::Error) -> Error {
-    Error::Recipe(Box::new(error))
 }

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use std::time::Instant;
 
 use cairn_core::digest::Digest;
-use cairn_core::plan::Plan;
 use cairn_core::tree::Name;
 
 use super::measured::StepTime;
@@ -45,13 +44,13 @@ impl Engine {
     ///
     /// As [`Engine::build`]; a stage that does not exist.
     pub fn build_stage(&self, name: &Name, stage: &str) -> Result<Part, Error> {
-        self.check_stage(name, stage)?;
+        self.check_stage(name, Some(stage))?;
         let needs = self.build_needs(name)?;
         let package = self.package(name, needs);
         let _lock = package.lock()?;
         let started = Instant::now();
         let plan = package.plan(Some(stage))?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
+        let mut build = Build::new(&package, &plan);
         let stage = build.stage_name(plan.stages.len() - 1);
         let estimate_name = format!("{name}:{stage}");
         let estimates = vec![self.estimate(&estimate_name)];
@@ -83,13 +82,10 @@ impl Engine {
     ///
     /// A stage that does not exist, a package it needs that has not been built here.
     pub fn look(&self, name: &Name, stage: Option<&str>) -> Result<Part, Error> {
-        if let Some(wanted) = stage {
-            self.check_stage(name, wanted)?;
-        }
+        self.check_stage(name, stage)?;
         let package = self.package(name, self.finished_needs(name)?);
         let plan = package.plan(stage)?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
-        build.look = true;
+        let mut build = Build::looking(&package, &plan);
         let is_whole = stage.is_none();
         let stage = build.stage_name(plan.stages.len() - 1);
         let part = |steps| Part { name: name.clone(), stage, steps, seconds: 0.0 };
@@ -112,55 +108,51 @@ impl Engine {
         Ok(part(steps))
     }
 
-    /// What the store has of the steps of an unfinished package: the next build goes on
-    /// from there.
-    pub(super) fn begun(&self, package: &Package<'_>) -> Vec<Digest> {
-        let look = || -> Result<Vec<Digest>, Error> {
-            if !package.may_have_steps()? {
-                return Ok(Vec::new());
-            }
-            let plan = package.plan(None)?;
-            let mut build = Build::new(package, &plan, true);
-            build.look = true;
-            // It ends with the first step that is missing, which is what is asked here.
-            let _ = build.run();
-            if !build.found.is_empty() {
-                build.found.extend(package.input_layers()?.iter().map(Trees::layer_key));
-            }
-            Ok(build.found)
-        };
-        // A definition that cannot be planned has no steps.
-        look().unwrap_or_default()
-    }
-
     /// The packages that `name` needs, all of which must have been built.
     pub(super) fn finished_needs(&self, name: &Name) -> Result<Vec<Arc<Built>>, Error> {
         let needs = self.needs_of(name)?;
         let finished = self.finished_all(&needs)?;
-        let (below, _) = self.tasks(&needs)?;
-        if let Some(need) = below.into_iter().find(|need| !finished.contains_key(need)) {
+        if let Some(need) =
+            self.order(&needs)?.into_iter().map(|node| node.name).find(|need| !finished.contains_key(need))
+        {
             return Err(Error::NotBuilt { package: name.clone(), need });
         }
         Ok(needs.iter().map(|need| finished[need].clone()).collect())
     }
 
     /// Fails if `name` has no stage of that name or number.
-    pub(super) fn check_stage(&self, name: &Name, wanted: &str) -> Result<(), Error> {
-        let Some(package) = self.tree.packages.get(name) else { return Ok(()) };
+    pub(super) fn check_stage(&self, name: &Name, wanted: Option<&str>) -> Result<(), Error> {
+        let Some((package, wanted)) = self.tree.packages.get(name).zip(wanted) else { return Ok(()) };
         let stages = &package.recipe.stages;
         let number = wanted.parse().is_ok_and(|number: usize| number < stages.len());
         let named = |text: &str| stages.iter().any(|stage| stage.name.as_deref() == Some(text));
         if number || named(&wanted.to_lowercase()) {
             return Ok(());
         }
-        let known = stages.iter().enumerate();
-        let known = known.map(|(number, stage)| stage.name.clone().unwrap_or_else(|| number.to_string()));
-        let known = known.collect();
+        let known = stages
+            .iter()
+            .enumerate()
+            .map(|(number, stage)| stage.name.clone().unwrap_or(number.to_string()))
+            .collect();
         Err(Error::NoStage { package: name.clone(), stage: wanted.to_owned(), known })
     }
 }
 
 impl Package<'_> {
+    /// What the store has of its steps, if it is not finished: the next build goes on from there.
+    pub(super) fn begun(&self) -> Result<Vec<Digest>, Error> {
+        if !self.may_have_steps()? {
+            return Ok(Vec::new());
+        }
+        let plan = self.plan(None)?;
+        let mut build = Build::looking(self, &plan);
+        // It ends with the first step that is missing, which is what is asked here.
+        let _ = build.run();
+        if !build.found.is_empty() {
+            build.found.extend(self.input_layers()?.iter().map(Trees::layer_key));
+        }
+        Ok(build.found)
+    }
     /// The layers of the images that it is built from.
     pub(super) fn input_layers(&self) -> Result<Vec<Digest>, Error> {
         let images: Vec<_> =
@@ -173,11 +165,4 @@ impl Package<'_> {
         let has_logs = self.engine.store.logs().join(self.source.log_name().flat()).exists();
         Ok(has_logs || self.input_layers()?.iter().all(|layer| self.engine.trees.has(layer)))
     }
-}
-
-/// Whether a plan ends with the stage that becomes the image: its steps then give
-/// layers, and a build of the whole package takes them as they are.
-pub fn is_image(package: &Package<'_>, plan: &Plan) -> bool {
-    let last = package.source.recipe.stages.len() - 1;
-    plan.stages.last().is_some_and(|stage| stage.index == last)
 }

@@ -10,7 +10,7 @@ use cairn_core::graph::{self, Node};
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 
-use super::{Engine, order};
+use super::Engine;
 use crate::error::Error;
 use crate::record::{BuildRecord, Origin};
 use crate::steps::Key;
@@ -35,8 +35,7 @@ pub fn register_prebuilt(store: &Store, tree: &Tree, records: &[&BuildRecord]) -
     let names: Vec<Name> = records.iter().map(|record| record.name.clone()).collect();
     let keys = keys(tree, &graph::order(tree, &names)?);
     for record in records {
-        let place = record.origin.key(&record.definition);
-        store.put_step(&keys[&record.name], place.to_string().as_bytes())?;
+        store.put_text(&keys[&record.name], record.origin.key(&record.definition))?;
     }
     Ok(store.put_step(&any(), b"")?)
 }
@@ -47,9 +46,7 @@ fn keys(tree: &Tree, order: &[Node]) -> BTreeMap<Name, Digest> {
     for Node { name, .. } in order {
         // In the place of each image, what it is built from.
         let definition = graph::definition_digest(&tree.packages[name], &definitions);
-        let mut key = Key::new("image alone");
-        key.bytes(definition.as_bytes());
-        keys.insert(name.clone(), key.finish());
+        keys.insert(name.clone(), Key::of("image alone", &definition));
         definitions.insert(name.clone(), definition);
     }
     keys
@@ -70,10 +67,9 @@ impl Engine {
         if self.options.no_cache || self.store.get_step(&any())?.is_none() {
             return Ok(found);
         }
-        let sound: Vec<Name> = order::sound(&self.tree).into_iter().cloned().collect();
+        let sound = graph::sound(&self.tree);
         for (name, key) in keys(&self.tree, &graph::order(&self.tree, &sound)?) {
-            let place =
-                self.store.get_step(&key)?.and_then(|text| String::from_utf8(text).ok()?.parse().ok());
+            let place = self.store.get_parsed(&key)?;
             let Some(record) = place.map(|place| self.whole(&place)).transpose()?.flatten() else { continue };
             if self.replaced.contains(&name) || !self.reuses(&name) || !self.is_described(&record) {
                 continue;

@@ -13,6 +13,7 @@ use cairn_core::tree::Name;
 
 use crate::lineage::{self, Lineage};
 use crate::owner::Ownership;
+use crate::steps::Key;
 
 /// The fact of a build with `--allow-network`.
 pub(super) const NETWORK: &str = "network";
@@ -60,14 +61,13 @@ impl Origin {
     /// Where the store keeps such a record of `definition`. Images from elsewhere have keys of their
     /// own, so that they never overwrite a local build.
     pub fn key(self, definition: &Digest) -> Digest {
-        let mut key = crate::steps::Key::new(match self {
+        let kind = match self {
             Self::Built | Self::Imported => "build record",
             Self::Pulled | Self::Unvouched => "pull record",
             Self::Remote => "remote record",
             Self::ReplacedInput => "replaced input record",
-        });
-        key.bytes(definition.as_bytes());
-        key.finish()
+        };
+        Key::of(kind, definition)
     }
 }
 
@@ -115,10 +115,7 @@ impl BuildRecord {
 
     /// Where the store keeps the build of `definition` by `engine` once another engine has built it too.
     pub(super) fn displaced_key(definition: &Digest, engine: &str) -> Digest {
-        let mut key = crate::steps::Key::new("displaced build record");
-        key.bytes(definition.as_bytes());
-        key.bytes(engine.as_bytes());
-        key.finish()
+        Key::new("displaced build record").digest(definition).text(engine).finish()
     }
 
     /// Stores the record under the key of its origin. A build by another engine moves to its own key.
@@ -181,17 +178,15 @@ impl BuildRecord {
             ("cpuMilliseconds", self.cpu_milliseconds.map_or(Value::Null, Value::from)),
             ("host", Value::object(host)),
         ]);
-        let mut bytes = value.compact().into_bytes();
-        bytes.push(b'\n');
-        bytes
+        (value.compact() + "\n").into_bytes()
     }
 
     /// Reads it back; anything unexpected is as good as no record.
     pub fn decode(bytes: &[u8]) -> Option<Self> {
         let value = Value::parse(bytes).ok()?;
-        let text = |key: &str| value.get(key)?.as_str();
-        let digest = |key: &str| -> Option<Digest> { text(key)?.parse().ok() };
-        let number = |key: &str| value.get(key)?.as_number();
+        let text = |key| value.text(key);
+        let digest = |key| text(key)?.parse().ok();
+        let number = |key| value.number(key);
         if number("cairnBuildRecord")? != 1 {
             return None;
         }

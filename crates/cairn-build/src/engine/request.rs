@@ -13,18 +13,20 @@ use std::fs::File;
 use std::path::PathBuf;
 
 use cairn_core::digest::Digest;
+use cairn_core::plan::Account;
 use cairn_core::plan::{InlineFile, SecretMount};
 use cairn_core::platform::Platform;
 use cairn_sandbox as sandbox;
 
 use crate::chain::{Chain, Trees};
+use crate::files::{self, users, view::View};
 use crate::steps::Key;
 
 /// Where here-documents of a RUN appear, as in BuildKit.
 const PIPES: &str = "/dev/pipes";
 
 /// One RUN.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct RunRequest {
     /// The files it sees.
     pub chain: Chain,
@@ -125,35 +127,47 @@ impl Default for Circumstances {
 }
 
 impl RunRequest {
+    /// A request by `user` in the files of `chain`, which `view` shows. It has no command yet.
+    pub(super) fn by(
+        user: &Account,
+        chain: &Chain,
+        view: &View,
+        mut env: Vec<(String, String)>,
+    ) -> Result<Self, files::Error> {
+        let (uid, gid) = users::resolve(user, view)?;
+        // As under runc, HOME comes from the image's /etc/passwd unless the definition sets it.
+        if !env.iter().any(|(name, _)| name == "HOME") {
+            env.push(("HOME".to_owned(), users::home(uid, view)?));
+        }
+        Ok(Self {
+            chain: chain.clone(),
+            env,
+            uid,
+            gid,
+            groups: users::groups(user, gid, view)?,
+            ..Self::default()
+        })
+    }
     /// Names the result. [`Circumstances`] are not in it: they must not matter.
     pub fn key(&self) -> Digest {
         let mut key = Key::new("run 2");
-        key.list(&self.groups, |key, group| {
-            key.number((*group).into());
-        });
+        key.list(&self.groups, |key, group| key.number(*group));
         key.digests(&self.chain.ids())
             .texts(&self.argv)
-            .list(&self.env, |key, (name, value)| {
-                key.text(name).text(value);
-            })
+            .list(&self.env, |key, (name, value)| key.text(name).text(value))
             .text(&self.cwd)
-            .number(self.uid.into())
-            .number(self.gid.into())
+            .number(self.uid)
+            .number(self.gid)
             .list(&self.mounts, |key, mount| mount.add_to(key))
-            .list(&self.files, |key, file| {
-                key.text(&file.name).bytes(&file.data);
-            })
-            .number(self.layer.into())
+            .list(&self.files, |key, file| key.text(&file.name).bytes(&file.data))
+            .number(self.layer)
             .platform(self.platform);
         if self.is_application {
-            key.text("application").number(self.network.into());
+            key.text("application").number(self.network);
         }
         for SecretMount { id, target, env, required, mode, owner } in &self.secrets {
             key.text(id).text(target.as_deref().unwrap_or_default()).text(env.as_deref().unwrap_or_default());
-            key.number((*required).into())
-                .number((*mode).into())
-                .number(owner.0.into())
-                .number(owner.1.into());
+            key.number(*required).number(*mode).number(owner.0).number(owner.1);
         }
         key.finish()
     }
@@ -226,20 +240,20 @@ impl Mount {
         }
     }
 
-    fn add_to(&self, key: &mut Key) {
+    fn add_to<'k>(&self, key: &'k mut Key) -> &'k mut Key {
         match self {
             Self::Tree { chain, path, target } => {
-                key.text("tree").digests(&chain.ids()).text(path).text(target);
+                key.text("tree").digests(&chain.ids()).text(path).text(target)
             }
             Self::Scratch { from, mode, owner, target } => {
-                key.text("scratch").text(target).number((*mode).into());
-                key.number(owner.0.into()).number(owner.1.into());
+                key.text("scratch").text(target).number(*mode).number(owner.0).number(owner.1);
                 if let Some((chain, path)) = from {
                     key.digests(&chain.ids()).text(path);
                 }
+                key
             }
             Self::Tmpfs { target, size } => {
-                key.text("tmpfs").text(target).number(size.map_or(0, |size| size + 1));
+                key.text("tmpfs").text(target).number(size.map_or(0, |size| size + 1))
             }
         }
     }

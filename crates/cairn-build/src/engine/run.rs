@@ -3,25 +3,22 @@
 use std::ffi::OsStr;
 use std::fs;
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use cairn_core::disk::set_mode;
 use cairn_core::plan::{self, CopyFrom, MountKind};
 use cairn_core::platform::Platform;
 use cairn_sandbox::{Outcome, Violation};
 
-use super::order::BOOTSTRAP;
-use super::stage::{Build, CurrentStep, Files, Made, Output, new_root};
-use crate::chain::{Chain, Tree};
-use crate::copy::Copy;
+use super::stage::{Build, CurrentStep, Files, Made, Output};
+use super::worklist::BOOTSTRAP;
+use crate::chain::Chain;
 use crate::copy::upper::{Attributes, Upper};
 use crate::error::Cause;
-use crate::layer;
-use crate::owner::{LinkOwners, Owner, Ownership};
+use crate::owner::{LinkOwners, Ownership};
 use crate::progress::Event;
 use crate::request::{Mount, Places, RunRequest};
 use crate::steps::Key;
-use crate::users;
 use crate::view::View;
 
 mod caches;
@@ -74,12 +71,8 @@ impl Build<'_> {
     /// The request that a RUN stands for.
     fn request(&self, at: CurrentStep<'_>, op: &plan::Run, files: &Files) -> Result<RunRequest, Cause> {
         let view = self.package.engine.trees.view(&files.chain)?;
-        let (uid, gid) = users::resolve(&op.user, &view)?;
-        let mut env = op.env.clone();
-        // As under runc, HOME comes from the image's /etc/passwd unless the definition sets it.
-        if !env.iter().any(|(name, _)| name == "HOME") {
-            env.push(("HOME".to_owned(), users::home(uid, &view)?));
-        }
+        let mut request = RunRequest::by(&op.user, &files.chain, &view, op.env.clone())?;
+        let env = &mut request.env;
         let date = self.package.source.date();
         if date != 0 && !env.iter().any(|(name, value)| name == "SOURCE_DATE_EPOCH" && value != "0") {
             env.retain(|(name, _)| name != "SOURCE_DATE_EPOCH");
@@ -95,23 +88,16 @@ impl Build<'_> {
         // As in BuildKit: what is mounted below another is not hidden by it.
         mounts.sort_by(|a, b| a.target().cmp(b.target()));
         Ok(RunRequest {
-            chain: files.chain.clone(),
             argv: op.argv.clone(),
-            env,
             cwd: op.cwd.clone(),
-            uid,
-            gid,
-            groups: users::groups(&op.user, gid, &view)?,
             mounts,
             secrets: op.secrets.clone(),
             files: op.files.clone(),
             layer: at.output != Output::Tree,
             is_application: self.package.source.application.is_some(),
             network,
-            platform: match self.plan.stages[at.stage].is_cross {
-                true => Platform::Amd64,
-                false => self.package.engine.tree.platform,
-            },
+            platform: self.platform(at.stage),
+            ..request
         })
     }
 
@@ -128,8 +114,7 @@ impl Build<'_> {
                 }
             }
             MountKind::Cache { id, mode, uid, gid, .. } if self.caches.contains_key(id) => {
-                let mut chain = Chain::default();
-                chain.push(Tree { id: self.caches[id], plain: true });
+                let chain = Chain::of(self.caches[id]);
                 Mount::Scratch {
                     from: Some((chain, "/".to_owned())),
                     mode: *mode,
@@ -154,28 +139,14 @@ impl Build<'_> {
         if let Some(chain) = self.chain_of(from)? {
             return Ok((chain, source.to_owned()));
         }
-        let trees = &self.package.engine.trees;
-        let sources = [source.to_owned()];
         let mut key = Key::new("mounted context 1");
-        self.add_sources(&mut key, None, &sources)?;
-        let id = self.dated(key.finish());
-        let view = self.view_of(None)?;
-        let node = view.lookup(source.as_bytes(), true)?;
+        self.add_sources(&mut key, None, &[source.to_owned()])?;
+        let (id, view) = (self.dated(key.finish()), self.view_of(None)?);
         self.hold(&id)?;
-        if !trees.has(&id) {
-            let tmp = self.package.engine.store.tmp_dir()?;
-            let root = new_root(tmp.path())?;
-            let mut upper = Upper::new(root.clone(), &trees.nothing())?;
-            Copy::plain(self.origin(from), &sources, "/").run(&view, &mut upper)?;
-            trees.commit(&root, &id, upper.finish()?)?;
+        if !self.package.engine.trees.has(&id) {
+            self.copy_as_tree(&view, source, self.origin(from), &id)?;
         }
-        let mut chain = Chain::default();
-        chain.push(Tree { id, plain: true });
-        let name = node.filter(|node| !node.meta.is_dir()).map(|_| {
-            let last = source.rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
-            format!("/{last}")
-        });
-        Ok((chain, name.unwrap_or_else(|| "/".to_owned())))
+        Ok((Chain::of(id), format!("/{}", name_in_copy(&view, source)?)))
     }
 
     /// Runs the request with `root` as the directory that receives what changes.
@@ -190,7 +161,7 @@ impl Build<'_> {
         let engine = self.package.engine;
         let ownership = engine.trees.ownership();
         // The root of the merged file system shows the attributes of this directory.
-        let links = Upper::new(root.to_owned(), below)?.finish()?;
+        let mut links = Upper::new(root.to_owned(), below)?.finish()?;
         let tmp = engine.store.tmp_dir()?;
         let work = tmp.path().join("work");
         fs::create_dir(&work)?;
@@ -225,21 +196,17 @@ impl Build<'_> {
         if to_run.below.devices {
             ownership::check_devices(root)?;
         }
-        let mut links = links;
         bring_links_up(root, below, &outcome.owners)?;
         links.extend(outcome.owners);
         let user = (request.uid, request.gid);
-        if ownership == Ownership::Logical {
-            ownership::write_down(root, user, &mut links)?;
-        }
-        let plain = layer::capture(root, ownership, user, &mut links)?;
+        let plain = ownership::capture(root, ownership, user, &mut links)?;
         let writable = request.mounts.iter().filter(|mount| matches!(mount, Mount::Scratch { .. }));
         for (mount, place) in writable.zip(&scratch) {
             if let Some(cache) = caches.iter().find(|cache| cache.target == mount.target()) {
                 self.keep_cache(cache, place, user)?;
             }
         }
-        Ok(Made { links, plain, command_cpu_time: outcome.cpu_time })
+        Ok(Made { links, plain, origins: Default::default(), command_cpu_time: outcome.cpu_time })
     }
 
     /// Background processes end with the step. Gradle and gpg leave daemons, so that does not fail an application.
@@ -287,33 +254,25 @@ impl Build<'_> {
             let copy =
                 from.as_ref().map(|(chain, path)| self.writable_copy(chain, path, &place)).transpose()?;
             if copy.is_none() || request.is_application {
-                self.own(&place, *owner)?;
-                fs::set_permissions(&place, fs::Permissions::from_mode(*mode))?;
+                self.package.engine.trees.ownership().set(&place, b"", *owner, &mut LinkOwners::new())?;
+                set_mode(&place, *mode)?;
             }
             places.push(copy.unwrap_or(place));
         }
         Ok(places)
     }
 
-    fn own(&self, place: &Path, owner: Owner) -> Result<(), Cause> {
-        let mut links = Default::default();
-        let ownership = self.package.engine.trees.ownership();
-        Ok(ownership.set(place, b"", owner, &mut links)?)
-    }
-
     fn writable_copy(&self, chain: &Chain, path: &str, place: &Path) -> Result<PathBuf, Cause> {
-        let trees = &self.package.engine.trees;
-        let view = trees.view(chain)?;
-        let mut upper = Upper::new(place.to_owned(), &trees.nothing())?;
-        let sources = [path.to_owned()];
-        Copy::plain("the mounted files".to_owned(), &sources, "/").run(&view, &mut upper)?;
-        upper.finish()?;
-        match view.lookup(path.as_bytes(), true)? {
-            Some(node) if !node.meta.is_dir() => {
-                let last = path.rsplit('/').find(|part| !part.is_empty()).unwrap_or_default();
-                Ok(place.join(last))
-            }
-            _ => Ok(place.to_owned()),
-        }
+        let view = self.package.engine.trees.view(chain)?;
+        self.copy_alone(&view, path, "the mounted files".to_owned(), place)?;
+        let name = name_in_copy(&view, path)?;
+        Ok(if name.is_empty() { place.to_owned() } else { place.join(name) })
     }
+}
+
+/// What a copy of `path` is called in the directory that it was copied to. Empty for a directory, which gives its
+/// contents.
+fn name_in_copy<'a>(view: &View, path: &'a str) -> Result<&'a str, Cause> {
+    let is_file = view.lookup(path.as_bytes(), true)?.is_some_and(|node| !node.meta.is_dir());
+    Ok(path.rsplit('/').find(|part| is_file && !part.is_empty()).unwrap_or_default())
 }

@@ -55,6 +55,12 @@ pub(super) struct Share {
     pub is_background: bool,
 }
 
+impl Default for Machine {
+    fn default() -> Self {
+        Self { cpus: 1, memory: u64::MAX }
+    }
+}
+
 #[derive(Debug)]
 struct Running {
     name: Name,

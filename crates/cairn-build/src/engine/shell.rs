@@ -7,32 +7,17 @@
 use std::fs::{self, File};
 
 use cairn_core::image::Config;
-use cairn_core::plan::{Account, Id};
+use cairn_core::plan::Account;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_sandbox::Status;
 
 use super::Engine;
 use super::package::Package;
-use super::part::is_image;
 use super::stage::{Build, Files};
 use crate::copy::upper::Upper;
 use crate::error::{Cause, Error};
 use crate::request::{Places, RunRequest};
-use crate::users;
-
-/// A shell that has ended.
-#[derive(Debug)]
-pub struct ShellEnd {
-    /// How its program ended.
-    pub status: Status,
-}
-
-impl ShellEnd {
-    pub fn succeeded(&self) -> bool {
-        self.status == Status::Exit(0)
-    }
-}
 
 /// What a program in a shell reads and writes.
 #[derive(Debug)]
@@ -66,21 +51,19 @@ impl Engine {
     /// A package it needs that fails, a stage that does not exist. A failing step of
     /// the stage itself is [`Shell::failed`].
     pub fn shell(&self, name: &Name, stage: Option<&str>) -> Result<Shell<'_>, Error> {
-        if let Some(wanted) = stage {
-            self.check_stage(name, wanted)?;
-        }
+        self.check_stage(name, stage)?;
         let needs = self.build_needs(name)?;
         let package = self.package(name, needs);
         let plan = package.plan(stage)?;
-        let mut build = Build::new(&package, &plan, is_image(&package, &plan));
+        let mut build = Build::new(&package, &plan);
         let (place, files, failed) = match build.run() {
             Ok(files) => (plan.stages.len() - 1, files, None),
-            Err(error) => match build.take_partial() {
+            Err(error) => match build.partial.take() {
                 Some((place, files)) => (place, files, Some(error)),
                 None => return Err(error),
             },
         };
-        let stage = build.stage_name(place);
+        let (stage, platform) = (build.stage_name(place), build.platform(place));
         drop(build);
         package.keep_trees();
         Ok(Shell {
@@ -90,7 +73,7 @@ impl Engine {
             files,
             _package: package,
             config: plan.stages[place].config.clone(),
-            platform: if plan.stages[place].is_cross { Platform::Amd64 } else { self.tree.platform },
+            platform,
             failed,
         })
     }
@@ -103,7 +86,7 @@ impl Shell<'_> {
     }
 
     /// Runs `argv` (the stage's shell if empty) and waits for its end.
-    pub fn open(&self, argv: &[String], streams: Streams) -> Result<ShellEnd, Error> {
+    pub fn open(&self, argv: &[String], streams: Streams) -> Result<Status, Error> {
         let failed = |cause: Cause| Error::Shell {
             package: self.name.clone(),
             stage: self.stage.clone(),
@@ -112,45 +95,29 @@ impl Shell<'_> {
         self.enter(argv, streams).map_err(failed)
     }
 
-    fn enter(&self, argv: &[String], streams: Streams) -> Result<ShellEnd, Cause> {
+    fn enter(&self, argv: &[String], streams: Streams) -> Result<Status, Cause> {
         let trees = &self.engine.trees;
         let view = trees.view(&self.files.chain)?;
-        let user = account(&self.config.user);
-        let (uid, gid) = users::resolve(&user, &view)?;
+        let user = Account::for_process(&self.config.user)
+            .map_err(|expected| std::io::Error::other(format!("USER is not a user: expected {expected}")))?;
         let split = |pair: &String| {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             (name.to_owned(), value.to_owned())
         };
-        let mut env: Vec<(String, String)> = self.config.env.iter().map(split).collect();
-        for (name, value) in [("HOME", users::home(uid, &view)?), ("TERM", "xterm".to_owned())] {
-            if !env.iter().any(|(known, _)| known == name) {
-                env.push((name.to_owned(), value));
-            }
-        }
-        let request = RunRequest {
-            chain: self.files.chain.clone(),
+        let mut request = RunRequest {
             argv: if argv.is_empty() { vec!["/bin/sh".to_owned()] } else { argv.to_vec() },
-            env,
-            cwd: match self.config.working_dir.as_str() {
-                "" => "/".to_owned(),
-                cwd => cwd.to_owned(),
-            },
-            uid,
-            gid,
-            groups: users::groups(&user, gid, &view)?,
-            mounts: Vec::new(),
-            files: Vec::new(),
-            layer: false,
-            secrets: Vec::new(),
+            cwd: if self.config.working_dir.is_empty() { "/" } else { &self.config.working_dir }.to_owned(),
             is_application: self.engine.tree.packages[&self.name].application.is_some(),
             network: self.engine.options.network,
             platform: self.platform,
+            ..RunRequest::by(&user, &self.files.chain, &view, self.config.env.iter().map(split).collect())?
         };
-        let tmp = self.engine.store.tmp_dir()?;
-        let [upper, work] = ["tree", "work"].map(|name| tmp.path().join(name));
-        for dir in [&upper, &work] {
-            fs::create_dir(dir)?;
+        if !request.env.iter().any(|(name, _)| name == "TERM") {
+            request.env.push(("TERM".to_owned(), "xterm".to_owned()));
         }
+        let tmp = self.engine.store.tmp_dir()?;
+        let (upper, work) = (tmp.new_tree()?, tmp.path().join("work"));
+        fs::create_dir(&work)?;
         Upper::new(upper.clone(), &view)?.finish()?;
         let (log, terminal) = match streams {
             Streams::Terminal(terminal) => (terminal.try_clone()?, Some(terminal)),
@@ -164,19 +131,6 @@ impl Shell<'_> {
             request.log = None;
             request.terminal = terminal;
         }
-        Ok(ShellEnd { status: cairn_sandbox::run(&request)?.status })
-    }
-}
-
-/// `USER` as the configuration has it.
-fn account(text: &str) -> Account {
-    let id = |text: &str| match text.parse() {
-        Ok(number) => Id::Number(number),
-        Err(_) => Id::Name(text.to_owned()),
-    };
-    match text.split_once(':') {
-        _ if text.is_empty() => Account::ROOT,
-        Some((user, group)) => Account { user: id(user), group: Some(id(group)) },
-        None => Account { user: id(text), group: None },
+        Ok(cairn_sandbox::run(&request)?.status)
     }
 }

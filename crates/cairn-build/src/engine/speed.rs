@@ -21,7 +21,7 @@ pub struct Speed {
 impl Speed {
     pub(super) fn load(store: &Store, key: Digest) -> Speed {
         let read = || {
-            let text = String::from_utf8(store.get_step(&key).ok()??).ok()?;
+            let text = store.get_parsed::<String>(&key).ok()??;
             let (here, expected) = text.split_once(' ')?;
             Some((here.parse().ok()?, expected.parse().ok()?))
         };

@@ -21,12 +21,13 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use cairn_core::digest::Digest;
 use cairn_core::image;
 use cairn_core::plan::{self, Base, CopyFrom, ImageRef, Op, Plan};
+use cairn_core::platform::Platform;
 use cairn_core::store;
 
 use super::measured::{self, Sizes, StepTime};
 use super::package::{Package, Use};
 use super::{cleanup, context};
-use crate::chain::{Chain, MAX_TREES, Tree, set_root_mode};
+use crate::chain::{Chain, MAX_TREES, Tree};
 use crate::copy::Copy;
 use crate::copy::upper::Upper;
 use crate::error::{Cause, Error, StepFailure};
@@ -57,7 +58,7 @@ pub struct Build<'a> {
     output: Vec<Output>,
     finished: Vec<Files>,
     /// The stage whose step failed, and its files before that step.
-    partial: Option<(usize, Files)>,
+    pub(super) partial: Option<(usize, Files)>,
     pub(super) logs: Logs<'a>,
     /// What has been taken from the store or executed, in order.
     times: Vec<StepTime>,
@@ -76,8 +77,6 @@ pub struct Build<'a> {
     pub(super) found: Vec<Digest>,
     /// Only what the store has: the first step that would have to be executed ends it.
     pub(super) look: bool,
-    /// What the copy at hand has written whose time is not the same for everybody.
-    pub(super) origins: Origins,
     /// The tree that each cache mount holds now, by its id.
     pub(super) caches: std::collections::BTreeMap<String, Digest>,
     /// After a look: the step that made each tree and layer.
@@ -116,17 +115,12 @@ pub struct CurrentStep<'a> {
 pub struct Made {
     /// Owners of links, in a store of an ordinary user.
     pub links: LinkOwners,
+    /// What a copy has written whose time is not the same for everybody.
+    pub origins: Origins,
     /// Nothing below is removed.
     pub plain: bool,
     /// The CPU time of the step's command, if it could be measured.
     pub command_cpu_time: Option<Duration>,
-}
-
-impl Made {
-    /// The result of a step that only adds files and runs no command.
-    pub fn by_copying(links: LinkOwners) -> Self {
-        Self { links, plain: true, command_cpu_time: Some(Duration::ZERO) }
-    }
 }
 
 /// The CPU time of this thread, which builds one package at a time.
@@ -135,14 +129,19 @@ fn thread_cpu_time() -> Duration {
 }
 
 impl<'a> Build<'a> {
-    /// Prepares the build of `plan`. `image`: its last stage shall become an image.
-    pub fn new(package: &'a Package<'a>, plan: &'a Plan, image: bool) -> Self {
+    /// The same as [`Build::new`], but nothing is executed: see [`Build::look`].
+    pub fn looking(package: &'a Package<'a>, plan: &'a Plan) -> Self {
+        Self { look: true, ..Self::new(package, plan) }
+    }
+
+    /// Prepares the build of `plan`.
+    pub fn new(package: &'a Package<'a>, plan: &'a Plan) -> Self {
         let engine = package.engine;
         Self {
             package,
             plan,
             context: context::view(package.source, &engine.trees, engine.options.exact_modes),
-            output: outputs(plan, image, package.source.date() != 0),
+            output: outputs(plan, package.source),
             finished: Vec::new(),
             partial: None,
             logs: Logs::new(&engine.store, package.source),
@@ -155,7 +154,6 @@ impl<'a> Build<'a> {
             sizes: (package.source.application.is_none() && !package.name.is_test()).then(Sizes::default),
             found: Vec::new(),
             look: false,
-            origins: Origins::default(),
             caches: Default::default(),
             writers: Default::default(),
         }
@@ -175,32 +173,22 @@ impl<'a> Build<'a> {
         Ok(self.finished.pop().unwrap_or_default())
     }
 
-    /// After a failed step: its stage, and the files before the step.
-    pub fn take_partial(&mut self) -> Option<(usize, Files)> {
-        self.partial.take()
-    }
-
     /// All steps of the plan, those that were not reached without a time.
     pub fn take_times(&mut self) -> Vec<StepTime> {
         let mut times = std::mem::take(&mut self.times);
-        self.index = 0;
-        for stage in 0..self.plan.stages.len() {
-            for step in &self.plan.stages[stage].steps {
-                self.index += 1;
-                if self.index > times.len() {
-                    let at = CurrentStep { stage, step, output: Output::Tree };
-                    let step = self.shown(at);
-                    times.push(StepTime {
-                        step,
-                        place: self.place(at),
-                        seconds: None,
-                        cpu_seconds: None,
-                        cached: false,
-                    });
-                }
-            }
+        let steps = self.plan.stages.iter().enumerate().flat_map(|(stage, planned)| {
+            planned.steps.iter().map(move |step| CurrentStep { stage, step, output: Output::Tree })
+        });
+        for (index, at) in (1..).zip(steps).skip(times.len()) {
+            let step = progress::Step { index, ..self.shown(at) };
+            times.push(StepTime {
+                step,
+                place: self.place(at),
+                seconds: None,
+                cpu_seconds: None,
+                cached: false,
+            });
         }
-        self.index = 0;
         times
     }
 
@@ -330,7 +318,7 @@ impl<'a> Build<'a> {
             CopyFrom::Image(image) => match self.image(image) {
                 Ok(files) => Ok(Some(files.chain)),
                 Err(Error::Store(error)) => Err(error.into()),
-                Err(Error::Tree(error)) => Err(error.into()),
+                Err(Error::Files(error)) => Err(error.into()),
                 Err(error) => Err(std::io::Error::other(error.to_string()).into()),
             },
         }
@@ -382,35 +370,53 @@ impl<'a> Build<'a> {
 
     /// One tree with all files of a chain.
     fn flatten(&mut self, chain: &Chain) -> Result<Chain, Cause> {
-        let mut key = Key::new("flatten 1");
-        key.digests(&chain.ids());
-        let id = key.finish();
+        let id = Key::new("flatten 1").digests(&chain.ids()).finish();
         let trees = &self.package.engine.trees;
         self.hold(&id)?;
         if !trees.has(&id) {
             self.may_execute()?;
-            let tmp = self.package.engine.store.tmp_dir()?;
-            let root = new_root(tmp.path())?;
-            let mut upper = Upper::new(root.clone(), &trees.nothing())?;
-            let sources = ["/".to_owned()];
-            Copy::plain("a chain".to_owned(), &sources, "/").run(&trees.view(chain)?, &mut upper)?;
-            trees.commit(&root, &id, upper.finish()?)?;
+            self.copy_as_tree(&trees.view(chain)?, "/", "a chain".to_owned(), &id)?;
         }
         self.found.push(id);
-        let mut flat = Chain::default();
-        flat.push(Tree { id, plain: true });
-        Ok(flat)
+        Ok(Chain::of(id))
+    }
+
+    /// Copies `path` of `from` into the empty directory `root`. `origin` is what a message calls `from`.
+    pub(super) fn copy_alone(
+        &self,
+        from: &View,
+        path: &str,
+        origin: String,
+        root: &Path,
+    ) -> Result<LinkOwners, Cause> {
+        let mut upper = Upper::new(root.to_owned(), &self.package.engine.trees.nothing())?;
+        Copy::plain(origin, &[path.to_owned()], "/").run(from, &mut upper)?;
+        Ok(upper.finish()?)
+    }
+
+    /// The same into the store, as the tree `id`.
+    pub(super) fn copy_as_tree(
+        &self,
+        from: &View,
+        path: &str,
+        origin: String,
+        id: &Digest,
+    ) -> Result<(), Cause> {
+        let tmp = self.package.engine.store.tmp_dir()?;
+        let root = tmp.new_tree()?;
+        Ok(self.package.engine.trees.commit(&root, id, self.copy_alone(from, path, origin, &root)?)?)
+    }
+
+    /// The platform on which the commands of a stage run.
+    pub(super) fn platform(&self, stage: usize) -> Platform {
+        if self.plan.stages[stage].is_cross { Platform::Amd64 } else { self.package.engine.tree.platform }
     }
 
     /// The key of a result that has this build's date.
     pub(super) fn dated(&self, key: Digest) -> Digest {
         match self.package.source.date() {
             0 => key,
-            date => {
-                let mut dated = Key::new("dated 1");
-                dated.bytes(key.as_bytes()).number(date.into());
-                dated.finish()
-            }
+            date => Key::new("dated 1").digest(&key).number(date).finish(),
         }
     }
 
@@ -446,8 +452,7 @@ impl<'a> Build<'a> {
         let (started, cpu_before) = (Instant::now(), thread_cpu_time());
         self.package.tell(&Event::StepStarted(self.shown(at)));
         let tmp = engine.store.tmp_dir()?;
-        let root = new_root(tmp.path())?;
-        self.origins = Origins::default();
+        let root = tmp.new_tree()?;
         let begun = SystemTime::now();
         let made = make(self, &root)?;
         layer::postdate(&root, begun, self.package.source.date())?;
@@ -462,14 +467,14 @@ impl<'a> Build<'a> {
         let mut record =
             Record { tree, plain: made.plain, layer: None, seconds: 0.0, cpu_seconds: None, lineage };
         if at.output != Output::Tree {
-            let layer = self.layer(at, &root, &made.links, &files.chain)?;
+            let layer = self.layer(at, &root, &made, &files.chain)?;
             record.layer = Some((layer.digest, layer.size));
             if at.output == Output::SoleLayer {
                 record.tree = layer.digest;
             }
         }
         if self.keeps_origins(at) {
-            engine.store.put_step(&Origins::key(&record.tree), &self.origins.encode())?;
+            engine.store.put_step(&Origins::key(&record.tree), &made.origins.encode())?;
         }
         if let Some(sizes) = &mut self.sizes {
             sizes.steps += measured::disk_usage(&root);
@@ -506,7 +511,7 @@ impl<'a> Build<'a> {
         &self,
         at: CurrentStep<'_>,
         root: &Path,
-        links: &LinkOwners,
+        made: &Made,
         chain: &Chain,
     ) -> Result<image::Layer, Cause> {
         let engine = self.package.engine;
@@ -515,14 +520,14 @@ impl<'a> Build<'a> {
         if at.output == Output::SoleLayer {
             layer::forget_times(root)?;
         } else if !is_linked(&at.step.op) {
-            let alone = Layer::tree(root.to_owned(), links.clone(), true);
+            let alone = Layer::tree(root.to_owned(), made.links.clone(), true);
             let alone = engine.trees.nothing().under(Arc::new(alone));
-            let origins = (!matches!(at.step.op, Op::Run(_))).then_some(&self.origins);
+            let origins = (!matches!(at.step.op, Op::Run(_))).then_some(&made.origins);
             let ids = chain.ids();
             let mut files = Comparison::new(&engine.store, &ids, origins);
             layer::prune(&alone, &below, &mut files)?;
         }
-        let owners = engine.trees.ownership().owners(links.clone());
+        let owners = engine.trees.ownership().owners(made.links.clone());
         Ok(layer::pack(&engine.store, root, &owners, self.package.source.date())?)
     }
 
@@ -568,34 +573,28 @@ pub fn is_linked(op: &Op) -> bool {
 /// taken for it.
 pub(super) fn fresh(key: &Digest) -> Digest {
     static COUNT: AtomicU64 = AtomicU64::new(0);
-    let now = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-    let mut fresh = Key::new("again");
-    fresh.bytes(key.as_bytes()).number(now.as_nanos() as u64);
-    fresh.number(std::process::id().into()).number(COUNT.fetch_add(1, Ordering::Relaxed));
-    fresh.finish()
+    let now = UNIX_EPOCH.elapsed().unwrap_or_default();
+    let count = COUNT.fetch_add(1, Ordering::Relaxed);
+    Key::new("again")
+        .digest(key)
+        .number(now.as_nanos() as u64)
+        .number(std::process::id())
+        .number(count)
+        .finish()
 }
 
-/// What the steps of each stage give. Unpacking a layer drops its dates, so a dated one is never its own tree.
-fn outputs(plan: &Plan, image: bool, is_dated: bool) -> Vec<Output> {
+/// What the steps of each stage give. If the plan ends with the stage that becomes the image, they give layers, and a
+/// build of the whole package takes them as they are.
+fn outputs(plan: &Plan, package: &cairn_core::tree::Package) -> Vec<Output> {
     let mut output = vec![Output::Tree; plan.stages.len()];
-    let mut steps = 0;
-    let mut next = plan.stages.len().checked_sub(1).filter(|_| image);
-    let mut chain = Vec::new();
-    while let Some(stage) = next {
-        chain.push(stage);
-        steps += plan.stages[stage].steps.len();
-        next = match plan.stages[stage].base {
-            Base::Scratch => None,
-            Base::Stage(below) => Some(below),
-            Base::Image(_) => {
-                // Its layers are below.
-                steps += 1;
-                None
-            }
-        };
-    }
-    for stage in chain {
-        output[stage] = if steps == 1 && !is_dated { Output::SoleLayer } else { Output::Layer };
+    if plan.stages.last().is_some_and(|stage| stage.index + 1 == package.recipe.stages.len()) {
+        let layered = crate::drivers::layered(plan);
+        let steps: usize = layered.iter().map(|stage| plan.stages[*stage].steps.len()).sum();
+        // Unpacking a layer drops its dates, so a dated one is never its own tree.
+        let is_sole = steps == 1 && plan.stages[layered[0]].base == Base::Scratch && package.date() == 0;
+        for stage in layered {
+            output[stage] = if is_sole { Output::SoleLayer } else { Output::Layer };
+        }
     }
     output
 }
@@ -603,12 +602,4 @@ fn outputs(plan: &Plan, image: bool, is_dated: bool) -> Vec<Output> {
 fn add(files: &mut Files, record: &Record) {
     files.chain.push(Tree { id: record.tree, plain: record.plain });
     files.layers.extend(record.layer.map(|(digest, size)| image::Layer { digest, size }));
-}
-
-/// An empty directory for a new tree.
-pub fn new_root(tmp: &Path) -> std::io::Result<std::path::PathBuf> {
-    let root = tmp.join("tree");
-    fs::create_dir(&root)?;
-    set_root_mode(&root)?;
-    Ok(root)
 }

@@ -1,7 +1,6 @@
 //! Other machines, each of which builds whole packages.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use cairn_core::digest::Digest;
@@ -33,16 +32,4 @@ pub struct Order<'a> {
     pub no_cache: bool,
     /// Where the source archives come from.
     pub sources: &'a dyn Sources,
-}
-
-impl Order<'_> {
-    /// The archives, each at a place where it stays until the build ends.
-    pub fn archives(&self) -> Result<Vec<(Digest, PathBuf)>, String> {
-        let sources = self.package.needs.sources.iter();
-        let fetched = sources.map(|(digest, source)| {
-            let path = self.sources.fetch(&source.url, digest, &mut |_, _| {});
-            Ok((*digest, path.map_err(|e| e.to_string())?))
-        });
-        fetched.collect()
-    }
 }

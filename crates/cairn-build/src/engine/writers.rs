@@ -9,26 +9,21 @@ use super::stage::Build;
 use crate::chain::Chain;
 use crate::diff::{Change, Difference};
 
-impl Engine {
-    /// For each difference, the step that wrote the file in this store's build of `name`. `None` if the store no
-    /// longer has the steps.
-    pub(crate) fn writers(&self, name: &Name, differences: &[Difference]) -> Option<Vec<Option<Step>>> {
-        let package = self.package(name, self.finished_needs(name).ok()?);
-        let plan = package.plan(None).ok()?;
-        let mut build = Build::new(&package, &plan, true);
-        build.look = true;
-        let chain = build.run().ok()?.chain;
-        let writer = |difference: &Difference| match &difference.change {
-            // A whole layer differs, in a file that a later step removes.
-            Change::Large { first, .. } | Change::Repeated { first, .. }
-                if build.writers.contains_key(first) =>
-            {
-                build.writers.get(first)
-            }
-            _ => build.writer(&chain, &difference.path),
-        };
-        Some(differences.iter().map(|difference| writer(difference).cloned()).collect())
-    }
+/// For each difference, the step that wrote the file in this store's build of `name`. `None` if the store no
+/// longer has the steps.
+pub(crate) fn writers(engine: &Engine, name: &Name, differences: &[Difference]) -> Option<Vec<Option<Step>>> {
+    let package = engine.package(name, engine.finished_needs(name).ok()?);
+    let plan = package.plan(None).ok()?;
+    let mut build = Build::looking(&package, &plan);
+    let chain = build.run().ok()?.chain;
+    let writer = |difference: &Difference| match &difference.change {
+        // A whole layer differs, in a file that a later step removes.
+        Change::Large { first, .. } | Change::Repeated { first, .. } if build.writers.contains_key(first) => {
+            build.writers.get(first)
+        }
+        _ => build.writer(&chain, &difference.path),
+    };
+    Some(differences.iter().map(|difference| writer(difference).cloned()).collect())
 }
 
 impl Build<'_> {

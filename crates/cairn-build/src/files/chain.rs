@@ -3,14 +3,14 @@
 //! `COPY --from=X . /` puts the trees of X on top of the chain instead of copying
 //! them ([`Chain::stack`]); that is the heart of a build with many dependencies.
 
-use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use cairn_core::digest::Digest;
-use cairn_core::store::{self, Store};
+use cairn_core::store::Store;
 use cairn_core::tar::Owners;
 
+use super::Error;
 use crate::lineage::Lineage;
 use crate::owner::{LinkOwners, Ownership};
 use crate::steps::{Key, Record};
@@ -36,6 +36,10 @@ pub struct Chain {
 }
 
 impl Chain {
+    /// The chain of one tree that removes nothing.
+    pub fn of(id: Digest) -> Self {
+        Self { trees: vec![Tree { id, plain: true }] }
+    }
     /// Puts a tree on top. If it is in the chain already, its lower place is given
     /// up: everything it has wins at the top, and what it removes is gone from there.
     pub fn push(&mut self, tree: Tree) {
@@ -74,15 +78,6 @@ pub struct Trees {
     store: Arc<Store>,
     ownership: Ownership,
     date: u32,
-}
-
-/// Why a tree could not be had.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    #[error(transparent)]
-    Store(#[from] store::Error),
-    #[error("{0}")]
-    Io(#[from] io::Error),
 }
 
 impl Trees {
@@ -145,9 +140,7 @@ impl Trees {
 
     /// Under which the store keeps what is known of the tree of a layer.
     pub fn layer_key(digest: &Digest) -> Digest {
-        let mut key = Key::new("layer tree");
-        key.bytes(digest.as_bytes());
-        key.finish()
+        Key::of("layer tree", digest)
     }
 
     /// The tree of a layer, unpacked from its blob if it is not there yet. Every byte
@@ -173,12 +166,6 @@ impl Trees {
         self.store.put_step(&key, &record.encode())?;
         Ok(Tree { id: *digest, plain })
     }
-}
-
-/// The root of an unpacked tree, which is in no layer: 0755, whatever our umask says.
-pub fn set_root_mode(root: &Path) -> io::Result<()> {
-    use std::os::unix::fs::PermissionsExt;
-    std::fs::set_permissions(root, std::fs::Permissions::from_mode(0o755))
 }
 
 #[cfg(test)]

@@ -9,9 +9,9 @@ use std::io::{self, Seek};
 use std::os::unix::fs::MetadataExt;
 
 use cairn_core::digest;
+use cairn_core::path::split;
+use cairn_core::text::lossy;
 use cairn_core::tree::{FileEntry, FileKind};
-
-use crate::copy::upper::split;
 
 /// The entries of each directory. Every directory counts as [`FileKind::EmptyDir`].
 #[derive(Debug, Default)]
@@ -57,7 +57,7 @@ impl Checkout {
     /// Fails unless `file` has had the listed content ever since it was `opened`.
     pub(super) fn confirm(&self, path: &[u8], mut file: &File, opened: &Metadata) -> io::Result<()> {
         file.rewind()?;
-        let (content, _) = digest::copy(file, io::sink())?;
+        let content = digest::read(file)?;
         // The time of the last change also reveals an edit that has been undone.
         let now = file.metadata()?;
         let is_untouched = (now.ctime(), now.ctime_nsec()) == (opened.ctime(), opened.ctime_nsec());
@@ -70,5 +70,5 @@ impl Checkout {
 
 /// The error for a file that is no longer what its definition lists.
 pub fn changed(path: &[u8]) -> io::Error {
-    io::Error::other(format!("{} changed during the build; start it again", String::from_utf8_lossy(path)))
+    io::Error::other(format!("{} changed during the build; start it again", lossy(path)))
 }

@@ -25,32 +25,19 @@ use std::collections::HashMap;
 use std::io;
 use std::os::unix::fs::FileTypeExt;
 
-use cairn_core::containerfile::ignore::{BadPattern, Patterns};
+use cairn_core::containerfile::ignore::Patterns;
 use cairn_core::containerfile::wildcard::{glob, has_wildcards, unescape};
 use cairn_core::digest::Digest;
 use cairn_core::plan::{InlineFile, Mode};
 use cairn_core::tar::Kind;
+use cairn_core::text::lossy;
 
+use super::Error;
 use crate::owner::Owner;
 use crate::steps::Key;
 use crate::times::Undated;
 use crate::view::{Inner, Node, View, components, join};
-use upper::{Attributes, Content, Upper, WriteError};
-
-/// Why a copy could not be made.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    #[error("{0} does not exist in {1}")]
-    Missing(String, String),
-    #[error("{0} is an archive that cannot be unpacked as BuildKit would: {1}")]
-    Archive(String, String),
-    #[error(transparent)]
-    Pattern(#[from] BadPattern),
-    #[error(transparent)]
-    Write(#[from] WriteError),
-    #[error("{0}")]
-    Io(#[from] io::Error),
-}
+use upper::{Attributes, Upper};
 
 /// What to copy, all names resolved.
 #[derive(Clone, Debug)]
@@ -128,7 +115,7 @@ impl Copy<'_> {
     }
 
     fn missing(&self, path: &[u8]) -> Error {
-        Error::Missing(format!("/{}", String::from_utf8_lossy(path)), self.origin.clone())
+        Error::Missing(format!("/{}", lossy(path)), self.origin.clone())
     }
 
     /// `--parents`: the whole source tree from the pivot on, less what does not fit.
@@ -183,7 +170,7 @@ impl Copy<'_> {
         let parent = dest.iter().rposition(|byte| *byte == b'/').map_or(dest, |i| &dest[..i]);
         to.make_directories(parent, owner)?;
         if directory {
-            return Ok(to.make_directories(dest, owner)?);
+            return to.make_directories(dest, owner);
         }
         let (mut path, there) = to.view().locate(dest)?;
         if there.is_some_and(|node| node.meta.is_dir()) {
@@ -194,9 +181,8 @@ impl Copy<'_> {
 
     fn inline(&self, to: &mut Upper, file: &InlineFile) -> Result<(), Error> {
         let name = components(file.name.as_bytes()).next_back().unwrap_or_default();
-        let mut origin = Key::new("here-document");
-        origin.text(&file.name).bytes(&file.data);
-        self.bytes(to, name, &mut Content::Bytes(&file.data), 0o644, origin.finish())
+        let origin = Key::new("here-document").text(&file.name).bytes(&file.data).finish();
+        self.bytes(to, name, file.data.as_slice(), 0o644, origin)
     }
 
     /// Writes one file that is in no view, under `name` if the destination is a
@@ -205,7 +191,7 @@ impl Copy<'_> {
         &self,
         to: &mut Upper,
         name: &[u8],
-        content: &mut Content<'_>,
+        content: impl io::Read,
         mode: u32,
         origin: Digest,
     ) -> Result<(), Error> {
@@ -214,7 +200,7 @@ impl Copy<'_> {
         let owner = self.owner.unwrap_or((0, 0));
         let mtime = to.view().date;
         to.file(&target, content, &Attributes { owner, mode, mtime })?;
-        to.came_from(&target, Some(origin));
+        to.origins.set(&target, Some(origin));
         Ok(())
     }
 }
@@ -238,7 +224,7 @@ impl Walk<'_, '_> {
         for node in self.from.children(dir)? {
             let relative = join(relative, node.name());
             let target = join(target, node.name());
-            let text = String::from_utf8_lossy(&relative);
+            let text = lossy(&relative);
             let wanted = (self.only.is_empty() || self.only.fit(&text)) && !self.exclude.fit(&text);
             if wanted {
                 for (node, target) in std::mem::take(&mut self.waiting) {
@@ -276,8 +262,7 @@ impl Walk<'_, '_> {
     }
 
     fn directory(&mut self, node: &Node, target: &[u8]) -> Result<(), Error> {
-        let attributes = self.attributes(node)?;
-        Ok(self.to.directory(target, &attributes)?)
+        self.to.directory(target, &self.attributes(node)?)
     }
 
     /// Copies what is no directory.
@@ -286,7 +271,7 @@ impl Walk<'_, '_> {
         let tree = self.copy.undated.get(node.tree()).and_then(Option::as_ref);
         let origin =
             tree.filter(|_| self.from.mtime(node) == self.from.date).map(|tree| tree.origin(&node.path));
-        self.to.came_from(target, origin);
+        self.to.origins.set(target, origin);
         Ok(())
     }
 
@@ -294,7 +279,7 @@ impl Walk<'_, '_> {
         let attributes = self.attributes(node)?;
         if node.meta.is_symlink() {
             let link = self.from.read_link(node)?;
-            return Ok(self.to.symlink(target, &link, &attributes)?);
+            return self.to.symlink(target, &link, &attributes);
         }
         // A socket belongs to a process that is gone.
         if node.meta.file_type().is_socket() {
@@ -303,15 +288,15 @@ impl Walk<'_, '_> {
         let device =
             if node.meta.file_type().is_fifo() { Some(Kind::Fifo) } else { self.from.device(node)? };
         if let Some(kind) = device {
-            return Ok(self.to.special(target, &kind, &attributes)?);
+            return self.to.special(target, &kind, &attributes);
         }
         if self.from.is_hard_linked(node) {
             if let Some(first) = self.first_names.get(&node.identity()) {
-                return Ok(self.to.hard_link(target, &first.clone())?);
+                return self.to.hard_link(target, &first.clone());
             }
             self.first_names.insert(node.identity(), target.to_vec());
         }
-        Ok(self.from.with_file(node, |file| self.to.file(target, &mut Content::File(file), &attributes))?)
+        self.from.with_file(node, |file| self.to.file(target, file, &attributes))
     }
 }
 
@@ -337,7 +322,7 @@ fn search(view: &View, dir: &Node, parts: &[&str], found: &mut Vec<Inner>) -> Re
         return Ok(());
     }
     for node in view.children(dir)? {
-        if !glob(part, &String::from_utf8_lossy(node.name())) {
+        if !glob(part, &lossy(node.name())) {
             continue;
         }
         if rest.is_empty() {

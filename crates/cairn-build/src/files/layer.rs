@@ -5,42 +5,27 @@
 //! same as below is left out.
 
 use std::fs;
-use std::io::{self, Write};
+use std::io::{self};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-use cairn_core::store::{self, Store};
+use cairn_core::disk::if_present;
+use cairn_core::disk::set_time;
+use cairn_core::store::Store;
+use cairn_core::text::lossy;
 use cairn_core::{image, tar};
 
-use crate::copy::upper::{EPOCH, set_time};
-use crate::owner::{self, LinkOwners, Owner, Ownership};
-use crate::times::{self, Comparison};
+use super::Error;
+use crate::copy::upper::EPOCH;
+use crate::owner::{self};
+use crate::times::Comparison;
 use crate::view::{Node, View, join};
-
-/// Why a tree could not be made a layer.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    #[error(transparent)]
-    Tree(#[from] tar::WalkError),
-    #[error(transparent)]
-    Store(#[from] store::Error),
-    #[error(transparent)]
-    Times(#[from] times::Error),
-    #[error("/{0} is dated before 1970, and BuildKit keeps that date in the image")]
-    BeforeEpoch(String),
-    #[error("{0}")]
-    Io(#[from] io::Error),
-}
 
 /// Writes the tree at `root` as a layer into the store.
 pub fn pack(store: &Store, root: &Path, owners: &tar::Owners, date: u32) -> Result<image::Layer, Error> {
-    let writer = io::BufWriter::with_capacity(1 << 20, store.blob_writer()?);
-    let mut writer = tar::write_dated_tree(root, owners, date, writer)?;
-    writer.flush()?;
-    let writer = writer.into_inner().map_err(io::IntoInnerError::into_error)?;
-    let (digest, size) = writer.commit(None)?;
+    let (digest, size) = tar::write_dated_tree(root, owners, date, store.blob_writer()?)?.commit(None)?;
     Ok(image::Layer { digest, size })
 }
 
@@ -48,36 +33,15 @@ pub fn pack(store: &Store, root: &Path, owners: &tar::Owners, date: u32) -> Resu
 pub fn is_plain(root: &Path) -> io::Result<bool> {
     let mut plain = true;
     walk(root, b"", &mut |disk, _, meta| {
-        let removes = owner::is_whiteout(meta) || meta.is_dir() && owner::is_opaque(disk, meta)?;
-        plain &= !removes;
+        plain &= !removes(disk, meta)?;
         Ok(())
     })?;
     Ok(plain)
 }
 
-/// Makes what a command left in `root` a tree: writes the owner on every file that
-/// has none. `user` ran the command, `links` are owners that it gave to links.
-/// Says whether the tree [is plain](is_plain).
-pub fn capture(root: &Path, ownership: Ownership, user: Owner, links: &mut LinkOwners) -> io::Result<bool> {
-    let mut plain = true;
-    walk(root, b"", &mut |disk, path, meta| {
-        if owner::is_whiteout(meta) {
-            plain = false;
-            return Ok(());
-        }
-        if meta.is_dir() && owner::is_opaque(disk, meta)? {
-            plain = false;
-        }
-        if ownership == Ownership::Logical {
-            if !meta.is_dir() && !meta.is_file() {
-                links.entry(path.to_vec()).or_insert(user);
-            } else if owner::read_attribute(disk, meta)?.is_none() {
-                owner::write_attribute(disk, meta, user)?;
-            }
-        }
-        Ok(())
-    })?;
-    Ok(plain)
+/// Whether a file hides something of the trees below.
+pub fn removes(disk: &Path, meta: &fs::Metadata) -> io::Result<bool> {
+    Ok(owner::is_whiteout(meta) || meta.is_dir() && owner::is_opaque(disk, meta)?)
 }
 
 /// Makes the tree at `root`, which stands on `below`, say what a layer says: what it
@@ -91,7 +55,7 @@ pub fn settle(root: &Path, below: &View) -> Result<(), Error> {
     let mut old = None;
     walk(root, b"", &mut |disk, path, meta| {
         if meta.mtime() < 0 {
-            old.get_or_insert_with(|| String::from_utf8_lossy(path).into_owned());
+            old.get_or_insert_with(|| lossy(path));
         }
         if meta.is_dir() && owner::is_opaque(disk, meta)? {
             opaque.push(path.to_vec());
@@ -109,12 +73,8 @@ pub fn settle(root: &Path, below: &View) -> Result<(), Error> {
 
 /// Sets all times in the tree at `root` to the epoch.
 pub fn forget_times(root: &Path) -> io::Result<()> {
-    let mut all = vec![root.to_owned()];
-    walk(root, b"", &mut |disk, _, _| {
-        all.push(disk.to_owned());
-        Ok(())
-    })?;
-    all.iter().try_for_each(|disk| set_time(disk, EPOCH))
+    set_time(root, EPOCH)?;
+    walk(root, b"", &mut |disk, _, _| set_time(disk, EPOCH))
 }
 
 /// Gives `date` to what a step has written since it `began`, if the clock has not reached that date. A layer would
@@ -210,15 +170,10 @@ fn spell_out(root: &Path, below: &View, path: &[u8]) -> io::Result<()> {
     let meta = fs::symlink_metadata(&disk)?;
     for node in below.children(&hidden)? {
         let name = disk.join(OsStr::from_bytes(node.name()));
-        match fs::symlink_metadata(&name) {
-            Ok(kept) if kept.is_dir() && node.meta.is_dir() => {
-                spell_out(root, below, &node.path)?;
-            }
-            Ok(_) => {}
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {
-                owner::with_mode(&disk, &meta, 0o700, || owner::make_whiteout(&name))?;
-            }
-            Err(error) => return Err(error),
+        match if_present(fs::symlink_metadata(&name))? {
+            Some(kept) if kept.is_dir() && node.meta.is_dir() => spell_out(root, below, &node.path)?,
+            Some(_) => {}
+            None => owner::with_mode(&disk, &meta, 0o700, || owner::make_whiteout(&name))?,
         }
     }
     keep_time(&disk, &meta, below)
@@ -260,7 +215,7 @@ fn name_long_path(error: io::Error, path: &[u8]) -> io::Error {
     if error.kind() != io::ErrorKind::InvalidFilename {
         return error;
     }
-    let start: String = String::from_utf8_lossy(path).chars().take(80).collect();
+    let start: String = lossy(path).chars().take(80).collect();
     let message =
         format!("/{start}… is too long: a path may have 4096 bytes, including the store's directory");
     io::Error::new(error.kind(), message)

@@ -13,19 +13,17 @@
 //! Both give the same images.
 
 use std::collections::BTreeMap;
-use std::ffi::CString;
 use std::fs::{self, Metadata};
 use std::io;
-use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::{MetadataExt, PermissionsExt};
+use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
+use cairn_core::disk::set_mode;
 use cairn_core::tar;
+use cairn_core::tar::OWNER_XATTR;
+use rustix::fs::{CWD, FileType, Mode, mknodat};
 use rustix::fs::{XattrFlags, lgetxattr, lsetxattr};
 use rustix::io::Errno;
-
-/// The attribute that holds `uid:gid`.
-pub const ATTRIBUTE: &str = "user.cairn.owner";
 
 /// A user and a group, as numbers.
 pub type Owner = (u32, u32);
@@ -81,21 +79,21 @@ impl Ownership {
 /// The logical owner written on a file or directory; `None` if there is none.
 pub fn read_attribute(disk: &Path, meta: &Metadata) -> io::Result<Option<Owner>> {
     let mut buffer = [0; 32];
-    let read = || match lgetxattr(disk, ATTRIBUTE, buffer.as_mut_slice()) {
+    let read = || match lgetxattr(disk, OWNER_XATTR, buffer.as_mut_slice()) {
         Ok(length) => Ok(Some(length)),
         Err(Errno::NODATA | Errno::NOTSUP) => Ok(None),
         Err(error) => Err(io::Error::from(error)),
     };
     let length = despite_mode(disk, meta, read)?;
-    let bad = || io::Error::other(format!("{}: bad {ATTRIBUTE}", disk.display()));
-    length.map(|length| parse(&buffer[..length]).ok_or_else(bad)).transpose()
+    let bad = || io::Error::other(format!("{}: bad {OWNER_XATTR}", disk.display()));
+    length.map(|length| tar::parse_owner(&buffer[..length]).ok_or_else(bad)).transpose()
 }
 
 /// Writes the logical owner on a file or directory.
 pub fn write_attribute(disk: &Path, meta: &Metadata, owner: Owner) -> io::Result<()> {
     let text = format!("{}:{}", owner.0, owner.1);
     let write =
-        || -> io::Result<()> { Ok(lsetxattr(disk, ATTRIBUTE, text.as_bytes(), XattrFlags::empty())?) };
+        || -> io::Result<()> { Ok(lsetxattr(disk, OWNER_XATTR, text.as_bytes(), XattrFlags::empty())?) };
     match despite_mode(disk, meta, write) {
         Err(error) if error.raw_os_error() == Some(Errno::NOTSUP.raw_os_error()) => {
             Err(io::Error::other(format!(
@@ -131,15 +129,10 @@ pub fn with_mode<T, E: From<io::Error>>(
     action: impl FnOnce() -> Result<T, E>,
 ) -> Result<T, E> {
     let mode = meta.mode() & 0o7777;
-    fs::set_permissions(disk, fs::Permissions::from_mode(mode | more))?;
+    set_mode(disk, mode | more)?;
     let result = action();
-    fs::set_permissions(disk, fs::Permissions::from_mode(mode))?;
+    set_mode(disk, mode)?;
     result
-}
-
-fn parse(text: &[u8]) -> Option<Owner> {
-    let (user, group) = std::str::from_utf8(text).ok()?.split_once(':')?;
-    Some((user.parse().ok()?, group.parse().ok()?))
 }
 
 /// Marks a directory that hides all that lower trees have at its place.
@@ -167,15 +160,7 @@ pub fn clear_opaque(disk: &Path) -> io::Result<()> {
 
 /// Makes the mark that hides a name of the trees below: a character device 0:0.
 pub fn make_whiteout(disk: &Path) -> io::Result<()> {
-    let path = CString::new(disk.as_os_str().as_bytes())?;
-    rustix::fs::mknodat(
-        rustix::fs::CWD,
-        path.as_c_str(),
-        rustix::fs::FileType::CharacterDevice,
-        rustix::fs::Mode::empty(),
-        rustix::fs::makedev(0, 0),
-    )?;
-    Ok(())
+    Ok(mknodat(CWD, disk, FileType::CharacterDevice, Mode::empty(), 0)?)
 }
 
 /// Whether this is the mark that [`make_whiteout`] makes.

@@ -17,9 +17,12 @@ use std::collections::{BTreeMap, HashMap};
 use std::io;
 use std::sync::Arc;
 
+use cairn_core::digest;
 use cairn_core::digest::Digest;
 use cairn_core::store::Store;
+use cairn_core::text::lossy;
 
+use super::Error;
 use crate::steps::Key;
 use crate::view::{Inner, Node, View};
 
@@ -39,11 +42,9 @@ pub struct Undated {
 impl Undated {
     /// What names the file at `path`.
     pub fn origin(&self, path: &[u8]) -> Digest {
-        self.origins.get(path).unwrap_or_else(|| {
-            let mut origin = Key::new("file of a tree");
-            origin.bytes(self.tree.as_bytes()).bytes(path);
-            origin.finish()
-        })
+        self.origins
+            .get(path)
+            .unwrap_or_else(|| Key::new("file of a tree").digest(&self.tree).bytes(path).finish())
     }
 }
 
@@ -74,9 +75,7 @@ impl Origins {
 
     /// The key under which the store keeps them for the tree `id`.
     pub fn key(id: &Digest) -> Digest {
-        let mut key = Key::new("origins of a tree");
-        key.bytes(id.as_bytes());
-        key.finish()
+        Key::of("origins of a tree", id)
     }
 
     /// As they are stored: 32 bytes, the path, NUL.
@@ -86,7 +85,11 @@ impl Origins {
     }
 
     /// Reads them back.
-    pub fn decode(mut bytes: &[u8]) -> Option<Self> {
+    pub fn load(store: &Store, id: &Digest) -> Result<Option<Self>, Error> {
+        Ok(store.get_step(&Self::key(id))?.and_then(|bytes| Self::decode(&bytes)))
+    }
+
+    fn decode(mut bytes: &[u8]) -> Option<Self> {
         let mut origins = BTreeMap::new();
         while let Some((origin, rest)) = bytes.split_first_chunk::<32>() {
             let end = rest.iter().position(|byte| *byte == 0)?;
@@ -95,22 +98,6 @@ impl Origins {
         }
         bytes.is_empty().then_some(Self(origins))
     }
-}
-
-/// Why it cannot be said whether a file is the old one.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    #[error(
-        "/{0} is there already, with the same size. BuildKit then compares the times of both files, \
-         which are not the same on every machine"
-    )]
-    Undecided(String),
-    #[error("/{0} was changed, but its size and time were not: BuildKit would leave the change out")]
-    Lost(String),
-    #[error(transparent)]
-    Store(#[from] cairn_core::store::Error),
-    #[error("{0}")]
-    Io(#[from] io::Error),
 }
 
 /// The files that were there before a step, and what the step wrote.
@@ -132,7 +119,7 @@ impl<'a> Comparison<'a> {
     /// Whether BuildKit takes `two`, of the view `below`, for `one`, of the view `above`. Both have
     /// the same kind, permissions, owner and size, and are no directories.
     pub fn is_same(&mut self, above: &View, one: &Node, below: &View, two: &Node) -> Result<bool, Error> {
-        let path = || String::from_utf8_lossy(&one.path).into_owned();
+        let path = || lossy(&one.path);
         let time = above.mtime(one);
         let new = match self.new.map(|origins| origins.get(&one.path)) {
             Some(Some(origin)) => Time::Of(origin),
@@ -176,8 +163,7 @@ impl<'a> Comparison<'a> {
         if let Some(known) = self.known.get(id) {
             return Ok(known.clone());
         }
-        let stored = self.store.get_step(&Origins::key(id))?;
-        let origins = stored.and_then(|bytes| Origins::decode(&bytes)).map(Arc::new);
+        let origins = Origins::load(self.store, id)?.map(Arc::new);
         self.known.insert(*id, origins.clone());
         Ok(origins)
     }
@@ -191,8 +177,7 @@ fn equal(a: &View, one: &Node, b: &View, two: &Node) -> io::Result<bool> {
     if !one.meta.is_file() {
         return Ok(true);
     }
-    let digest = |view: &View, node: &Node| cairn_core::digest::copy(view.open(node)?, io::sink());
-    Ok(digest(a, one)?.0 == digest(b, two)?.0)
+    Ok(digest::read(a.open(one)?)? == digest::read(b.open(two)?)?)
 }
 
 #[cfg(test)]

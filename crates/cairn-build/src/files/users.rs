@@ -7,23 +7,14 @@
 use std::io;
 
 use cairn_core::plan::{Account, Id};
+use cairn_core::text::lossy;
 
+use super::Error;
 use crate::owner::Owner;
 use crate::view::View;
 
 /// The largest such file that is read.
 const LIMIT: u64 = 1 << 20;
-
-/// Why an account has no numbers.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    #[error("no user {0:?} in /etc/passwd of this stage: COPY the file first, or write a number")]
-    NoUser(String),
-    #[error("no group {0:?} in /etc/group of this stage: COPY the file first, or write a number")]
-    NoGroup(String),
-    #[error("{0}")]
-    Io(#[from] io::Error),
-}
 
 /// The numbers of `account` in the stage that `view` shows. Without a group it is
 /// the one of the user's line, otherwise 0.
@@ -33,10 +24,8 @@ pub fn resolve(account: &Account, view: &View) -> Result<Owner, Error> {
         return Ok((*user, *group));
     }
     let passwd = read(view, b"etc/passwd")?;
-    let line = match &account.user {
-        Id::Number(uid) => user_by(&passwd, |_, id| id == *uid),
-        Id::Name(name) => user_by(&passwd, |entry, _| entry == name),
-    };
+    let mut own = lines(&passwd).filter(|line| is_of(&account.user, line));
+    let line = own.find_map(|(uid, fields)| Some((uid, fields.get(3)?.parse().ok()?)));
     let uid = match (&account.user, line) {
         (Id::Number(uid), _) => *uid,
         (Id::Name(_), Some((uid, _))) => uid,
@@ -47,7 +36,10 @@ pub fn resolve(account: &Account, view: &View) -> Result<Owner, Error> {
         Some(Id::Number(gid)) => *gid,
         Some(Id::Name(name)) => {
             let groups = read(view, b"etc/group")?;
-            group_by(&groups, name).ok_or_else(|| Error::NoGroup(name.clone()))?
+            lines(&groups)
+                .find(|(_, fields)| name == fields[0])
+                .ok_or_else(|| Error::NoGroup(name.clone()))?
+                .0
         }
     };
     Ok((uid, gid))
@@ -61,10 +53,12 @@ pub fn groups(account: &Account, gid: u32, view: &View) -> io::Result<Vec<u32>> 
         let passwd = read(view, b"etc/passwd")?;
         let name = match &account.user {
             Id::Name(name) => Some(name.as_str()),
-            Id::Number(uid) => name_of(&passwd, *uid),
+            id => lines(&passwd).find(|line| is_of(id, line)).map(|(_, fields)| fields[0]),
         };
         let more = read(view, b"etc/group")?;
-        groups.extend(name.into_iter().flat_map(|name| groups_with(&more, name)));
+        let has_it = |members: &&str| members.split(',').any(|member| Some(member) == name);
+        groups
+            .extend(lines(&more).filter(|(_, fields)| fields.get(3).is_some_and(has_it)).map(|(gid, _)| gid));
     }
     if !groups.contains(&gid) {
         groups.push(gid);
@@ -76,52 +70,30 @@ pub fn groups(account: &Account, gid: u32, view: &View) -> io::Result<Vec<u32>> 
 /// does not know the user, and nothing if it knows no home of his.
 pub fn home(uid: u32, view: &View) -> io::Result<String> {
     let passwd = read(view, b"etc/passwd")?;
-    let line =
-        passwd.lines().find(|line| line.split(':').nth(2).and_then(|field| field.parse().ok()) == Some(uid));
-    Ok(line.map_or("/", |line| line.split(':').nth(5).unwrap_or_default()).to_owned())
+    let line = lines(&passwd).find(|(number, _)| *number == uid);
+    Ok(line.map_or("/", |(_, fields)| fields.get(5).copied().unwrap_or_default()).to_owned())
 }
 
 fn read(view: &View, path: &[u8]) -> io::Result<String> {
     match view.lookup(path, true)? {
-        Some(node) if node.meta.is_file() => {
-            Ok(String::from_utf8_lossy(&view.read(&node, LIMIT)?).into_owned())
-        }
+        Some(node) if node.meta.is_file() => Ok(lossy(&view.read(&node, LIMIT)?)),
         _ => Ok(String::new()),
     }
 }
 
-/// User and group number of the first line that is `wanted`.
-fn user_by(passwd: &str, wanted: impl Fn(&str, u32) -> bool) -> Option<Owner> {
-    passwd.lines().find_map(|line| {
-        let mut fields = line.split(':');
-        let name = fields.next()?;
-        let uid = fields.nth(1)?.parse().ok()?;
-        let gid = fields.next()?.parse().ok()?;
-        wanted(name, uid).then_some((uid, gid))
-    })
+/// The lines of such a file whose third field is a number: that number, and all fields.
+fn lines(text: &str) -> impl Iterator<Item = (u32, Vec<&str>)> {
+    text.lines()
+        .map(|line| Vec::from_iter(line.split(':')))
+        .filter_map(|fields| Some((fields.get(2)?.parse().ok()?, fields)))
 }
 
-fn group_by(group: &str, wanted: &str) -> Option<u32> {
-    group.lines().find_map(|line| {
-        let mut fields = line.split(':');
-        let name = fields.next()?;
-        let gid = fields.nth(1)?.parse().ok()?;
-        (name == wanted).then_some(gid)
-    })
-}
-
-fn name_of(passwd: &str, uid: u32) -> Option<&str> {
-    let is_it = |line: &&str| line.split(':').nth(2).and_then(|field| field.parse().ok()) == Some(uid);
-    passwd.lines().find(is_it)?.split(':').next()
-}
-
-/// The numbers of the groups that list `user`.
-fn groups_with<'a>(group: &'a str, user: &'a str) -> impl Iterator<Item = u32> + 'a {
-    group.lines().filter_map(move |line| {
-        let mut fields = line.split(':');
-        let gid = fields.nth(2)?.parse().ok()?;
-        fields.next()?.split(',').any(|member| member == user).then_some(gid)
-    })
+/// Whether a line is the one that `id` names.
+fn is_of(id: &Id, (number, fields): &(u32, Vec<&str>)) -> bool {
+    match id {
+        Id::Number(id) => id == number,
+        Id::Name(name) => name == fields[0],
+    }
 }
 
 #[cfg(test)]
@@ -132,13 +104,10 @@ mod tests {
 
     #[test]
     fn a_line_is_found_by_name_or_number() {
-        assert_eq!(user_by(PASSWD, |name, _| name == "ann"), Some((7, 70)));
-        assert_eq!(user_by(PASSWD, |_, id| id == 7), Some((7, 70)));
-        assert_eq!(user_by(PASSWD, |name, _| name == "bad"), None);
-        assert_eq!(group_by("wheel:x:10:ann\nann:x:70:", "ann"), Some(70));
-        assert_eq!(group_by("wheel:x:10:ann", "ann"), None);
-        assert_eq!(name_of(PASSWD, 7), Some("ann"));
-        let group = "wheel:x:10:bob,ann\nann:x:70:\nbad:x:y:ann\nmore:x:5:ann\nannex:x:6:anna";
-        assert_eq!(groups_with(group, "ann").collect::<Vec<_>>(), [10, 5]);
+        let find =
+            |id| lines(PASSWD).find(|line| is_of(&id, line)).map(|(uid, fields)| (uid, fields[0], fields[3]));
+        assert_eq!(find(Id::Name("ann".into())), Some((7, "ann", "70")));
+        assert_eq!(find(Id::Number(7)), Some((7, "ann", "70")));
+        assert_eq!(find(Id::Name("bad".into())), None);
     }
 }

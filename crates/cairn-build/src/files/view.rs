@@ -25,7 +25,9 @@ use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
+use cairn_core::path::split;
 use cairn_core::tar::{self, Kind};
+use cairn_core::text::lossy;
 use cairn_core::tree::FileKind;
 use rustix::fs::{Mode, OFlags, ResolveFlags};
 
@@ -33,7 +35,7 @@ use super::checkout::Checkout;
 use crate::owner::{self, LinkOwners, Owner, Ownership};
 
 /// How many links one path may go through, as in the kernel.
-const MAX_LINKS: usize = 40;
+pub const MAX_LINKS: usize = 40;
 
 /// A path inside a view: without leading slash, without `.` and `..`; empty is the root.
 pub type Inner = Vec<u8>;
@@ -108,7 +110,7 @@ impl Layer {
             Ok(meta) => Some(meta),
             // What cannot have a name does not exist.
             Err(error) if matches!(error.kind(), NotFound | NotADirectory | InvalidFilename) => None,
-            Err(error) => return Err(at(&self.disk(path), error)),
+            Err(error) => return Err(at(&self.disk(path))(error)),
         };
         match &self.checkout {
             Some(checkout) => checkout.admit(path, found),
@@ -146,7 +148,7 @@ impl View {
     pub fn root(&self) -> io::Result<Option<Node>> {
         let mut root = Joining::default();
         for (index, layer) in self.layers.iter().enumerate() {
-            let meta = fs::symlink_metadata(&layer.root).map_err(|e| at(&layer.root, e))?;
+            let meta = fs::symlink_metadata(&layer.root).map_err(at(&layer.root))?;
             root.add(self, index, meta, b"")?;
         }
         Ok(root.finish(Inner::new()))
@@ -178,22 +180,18 @@ impl View {
                     .collect();
             }
             let disk = self.layers[index].disk(&dir.path);
-            for entry in fs::read_dir(&disk).map_err(|e| at(&disk, e))? {
-                let entry = entry.map_err(|e| at(&disk, e))?;
+            for entry in fs::read_dir(&disk).map_err(at(&disk))? {
+                let entry = entry.map_err(at(&disk))?;
                 let name = entry.file_name().into_vec();
                 let path = join(&dir.path, &name);
                 let joining = names.entry(name).or_default();
                 if !joining.closed {
-                    let meta = entry.metadata().map_err(|e| at(&entry.path(), e))?;
+                    let meta = entry.metadata().map_err(at(&entry.path()))?;
                     joining.add(self, index, meta, &path)?;
                 }
             }
         }
-        let nodes = names.into_iter().filter_map(|(name, joining)| {
-            let path = join(&dir.path, &name);
-            joining.finish(path)
-        });
-        Ok(nodes.collect())
+        Ok(names.into_iter().filter_map(|(name, joining)| joining.finish(join(&dir.path, &name))).collect())
     }
 
     /// Walks `path` from the root. Links on the way are followed inside the view, the
@@ -208,12 +206,9 @@ impl View {
         self.walk(b"", path, true)
     }
 
-    /// As [`View::locate`], for a process whose root is the directory `root`, a path without links.
-    pub fn locate_within(&self, root: &[u8], path: &[u8]) -> io::Result<(Inner, Option<Node>)> {
-        self.walk(root, path, true)
-    }
-
-    fn walk(&self, root: &[u8], path: &[u8], follow: bool) -> io::Result<(Inner, Option<Node>)> {
+    /// The same for a process whose root is the directory `root`, a path without links. The last link is followed
+    /// only if `follow`.
+    pub fn walk(&self, root: &[u8], path: &[u8], follow: bool) -> io::Result<(Inner, Option<Node>)> {
         let mut todo: Vec<Vec<u8>> = components(path).rev().map(<[u8]>::to_vec).collect();
         let mut trail: Vec<Node> = self.root()?.into_iter().collect();
         for name in components(root) {
@@ -240,7 +235,9 @@ impl View {
                 Some(node) if node.meta.is_symlink() && (follow || !todo.is_empty()) => {
                     links += 1;
                     if links > MAX_LINKS {
-                        return Err(looping(path));
+                        let path = lossy(path);
+                        let path = path.trim_start_matches('/');
+                        return Err(io::Error::other(format!("/{path}: too many levels of symbolic links")));
                     }
                     let target = self.read_link(&node)?;
                     if target.first() == Some(&b'/') {
@@ -251,12 +248,11 @@ impl View {
                 Some(node) => trail.push(node),
             }
         }
-        if missing.is_empty() {
-            let node = trail.pop();
-            return Ok((node.as_ref().map(|n| n.path.clone()).unwrap_or_default(), node));
-        }
         let start = trail.last().map(|node| node.path.clone()).unwrap_or_default();
-        Ok((missing.iter().fold(start, |path, name| join(&path, name)), None))
+        Ok((
+            missing.iter().fold(start, |path, name| join(&path, name)),
+            trail.pop().filter(|_| missing.is_empty()),
+        ))
     }
 
     /// The target of a symbolic link, as it is written.
@@ -265,7 +261,7 @@ impl View {
             return Ok(target.clone().into_bytes());
         }
         let disk = self.disk(node);
-        let target = fs::read_link(&disk).map_err(|e| at(&disk, e))?;
+        let target = fs::read_link(&disk).map_err(at(&disk))?;
         Ok(target.into_os_string().into_vec())
     }
 
@@ -279,7 +275,7 @@ impl View {
                 Mode::empty(),
                 ResolveFlags::BENEATH | ResolveFlags::NO_SYMLINKS,
             )
-            .map_err(|error| at(&self.disk(node), error.into()))
+            .map_err(at(&self.disk(node)))
         };
         self.despite_mode(node, open).map(File::from)
     }
@@ -419,19 +415,13 @@ impl Node {
 
     /// The last part of its path; empty for the root.
     pub fn name(&self) -> &[u8] {
-        self.path.rsplit(|byte| *byte == b'/').next().unwrap_or_default()
+        split(&self.path).1
     }
 
     /// Equal for two names of the same file, as far as one tree is concerned.
     pub fn identity(&self) -> (u64, u64) {
         (self.meta.dev(), self.meta.ino())
     }
-}
-
-fn looping(path: &[u8]) -> io::Error {
-    let path = String::from_utf8_lossy(path);
-    let path = path.trim_start_matches('/');
-    io::Error::other(format!("/{path}: too many levels of symbolic links"))
 }
 
 /// The parts of a path; empty ones and `.` are none.
@@ -448,6 +438,28 @@ pub fn join(dir: &[u8], name: &[u8]) -> Inner {
 }
 
 /// Adds the path to an error of the operating system.
-pub fn at(path: &Path, error: io::Error) -> io::Error {
-    io::Error::new(error.kind(), format!("{}: {error}", path.display()))
+fn at<E: Into<io::Error>>(path: &Path) -> impl Fn(E) -> io::Error {
+    move |error| {
+        let error = error.into();
+        io::Error::new(error.kind(), format!("{}: {error}", path.display()))
+    }
+}
+
+/// Where `path` leads in an image, with every link followed. `None` if `kind` knows nothing of a name on the way.
+pub fn follow_links<'a>(path: &'a [u8], kind: impl Fn(&[u8]) -> Option<&'a Kind>) -> Option<Inner> {
+    let mut pending: Vec<&[u8]> = components(path).rev().collect();
+    let (mut reached, mut links) = (Vec::new(), 0..MAX_LINKS);
+    while let Some(name) = pending.pop() {
+        if name == b".." {
+            reached.pop();
+            continue;
+        }
+        reached.push(name);
+        if let Kind::Symlink { target } = kind(&reached.join(&b'/'))? {
+            links.next()?;
+            reached.truncate(if target.starts_with(b"/") { 0 } else { reached.len() - 1 });
+            pending.extend(components(target).rev());
+        }
+    }
+    Some(reached.join(&b'/'))
 }

@@ -21,9 +21,7 @@ use crate::steps::Key;
 const DEPTH: usize = 2;
 
 pub(super) fn key(dockerfile: &Path) -> Digest {
-    let mut key = Key::new("own pins of a Dockerfile");
-    key.bytes(dockerfile.as_os_str().as_encoded_bytes());
-    key.finish()
+    Key::new("own pins of a Dockerfile").path(dockerfile).finish()
 }
 
 /// Makes `dockerfile` known, so that `gc` keeps what it pins.

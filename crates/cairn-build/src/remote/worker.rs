@@ -21,7 +21,7 @@ use cairn_core::plan::SourceUrl;
 use cairn_core::store::Store;
 use cairn_core::tree::{Name, Tree};
 use std::collections::BTreeMap;
-use std::fs::{self, File};
+use std::fs::{self};
 use std::io;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
@@ -78,7 +78,7 @@ fn build(args: &Job<'_>, here: &Path, work: &Path) -> Result<()> {
     if definition_digest(package, &images).to_string() != args.definition {
         return Err(Failure::failed(DAMAGED));
     }
-    let built = engine.build(std::slice::from_ref(&name)).map_err(|error| Failure::from(&error))?;
+    let built = engine.build(std::slice::from_ref(&name))?;
     let record = &built.iter().find(|built| built.record.name == name).expect("it was asked for").record;
     let out = here.join(OUT);
     let blobs = out.join("blobs/sha256");
@@ -115,21 +115,6 @@ fn place(here: &Path) -> Result<PathBuf> {
     Err(failure)
 }
 
-/// A directory with files and directories only.
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let to = to.join(entry.file_name());
-        if entry.file_type()?.is_dir() {
-            copy(&entry.path(), &to)?
-        } else {
-            fs::copy(entry.path(), to).map(drop)?
-        }
-    }
-    Ok(())
-}
-
 /// Links and empty directories.
 fn rest(list: &Path, package: &Path) -> io::Result<()> {
     let list = Value::parse(&fs::read(list)?).map_err(io::Error::other)?;
@@ -155,11 +140,10 @@ impl Sources for Directory {
         source: &SourceUrl,
         checksum: &Digest,
         _: &mut dyn FnMut(u64, Option<u64>),
-    ) -> std::result::Result<PathBuf, SourceError> {
+    ) -> Result<PathBuf, SourceError> {
         let path = self.0.join(checksum.hex());
-        let got = File::open(&path).and_then(|file| digest::copy(file, io::sink()));
-        match got {
-            Ok((got, _)) if got == *checksum => Ok(path),
+        match digest::file(&path) {
+            Ok(got) if got == *checksum => Ok(path),
             Ok(_) => Err(failure(format!("{source}: {DAMAGED}"), true)),
             Err(error) => Err(failure(format!("{source}: {error}"), false)),
         }
@@ -168,4 +152,19 @@ impl Sources for Directory {
 
 fn failure(message: String, wrong_hash: bool) -> SourceError {
     SourceError { message, wrong_hash, offline: true }
+}
+
+/// A directory with files and directories only.
+fn copy(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in fs::read_dir(from)? {
+        let entry = entry?;
+        let to = to.join(entry.file_name());
+        if entry.file_type()?.is_dir() {
+            copy(&entry.path(), &to)?
+        } else {
+            fs::copy(entry.path(), to).map(drop)?
+        }
+    }
+    Ok(())
 }

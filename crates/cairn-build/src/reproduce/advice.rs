@@ -29,7 +29,7 @@ const CACHES: [&str; 9] = [
 pub fn advice(engine: &Engine, result: &Reproduced) -> Vec<String> {
     let name = &result.first.record.name;
     let package = &engine.tree.packages[name];
-    let writers = engine.writers(name, &result.differences).unwrap_or_default();
+    let writers = crate::engine::writers::writers(engine, name, &result.differences).unwrap_or_default();
     let mut causes: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     // A Python package's RECORD has the hashes of its other files, so it differs whenever one of them does.
     let is_record = |difference: &Difference| difference.path.ends_with(".dist-info/RECORD");

@@ -4,12 +4,14 @@
 //! other clock, processors and so on are what it shows its RUN lines (`--elsewhere`).
 
 use super::second_site::SecondSite;
+use super::witnesses::Witnesses;
 use crate::Engine;
 use crate::diff::Known;
 use crate::drivers::{EMBEDDED, Foreign};
-use crate::reproduce::{Same, Witness, conditions};
+use crate::reproduce::{Witness, conditions};
 use crate::secrets::Secrets;
 use cairn_core::digest::Digest;
+use cairn_core::text::lossy;
 use cairn_core::tree::Name;
 use cairn_core::tree::application::DATE_ARGUMENT;
 use std::collections::BTreeMap;
@@ -29,38 +31,17 @@ pub struct Child<'a> {
     store: PathBuf,
     /// `None` is cairn itself.
     engine: Option<Foreign>,
-    same: Vec<Same>,
     known: Known,
     options: Vec<String>,
     secrets: Secrets,
 }
 
 impl<'a> Child<'a> {
-    /// cairn's own engine, under other conditions.
-    pub fn cairn(engine: &Engine, same: &[Same], quiet: bool, site: &'a SecondSite) -> Self {
-        let ours = &engine.options.circumstances;
-        let theirs = conditions::other(ours, same);
-        let mut child = Child::new(None, engine, quiet, site, 1);
-        child.same = same.to_vec();
-        child.known = Known { user: site.user, ..conditions::known(ours, &theirs) };
-        child
-    }
-
-    /// Another engine, which shows its commands what it likes.
-    pub fn foreign(
-        foreign: Foreign,
-        engine: &Engine,
-        quiet: bool,
-        site: &'a SecondSite,
-        number: usize,
-    ) -> Self {
-        Child::new(Some(foreign), engine, quiet, site, number)
-    }
-
-    fn new(
+    /// cairn's own engine under other conditions, or a `foreign` one, which shows its commands what it likes.
+    pub fn new(
         foreign: Option<Foreign>,
         engine: &Engine,
-        quiet: bool,
+        Witnesses { quiet, same, .. }: &Witnesses,
         site: &'a SecondSite,
         number: usize,
     ) -> Self {
@@ -84,8 +65,15 @@ impl<'a> Child<'a> {
             );
             options.extend(engine.options.network.then(|| "--allow-network".to_owned()));
         }
-        if quiet {
+        if *quiet {
             options.push("--quiet".to_owned());
+        }
+        let mut known = Known::default();
+        if foreign.is_none() {
+            options.push("--elsewhere".to_owned());
+            options.extend(same.iter().map(|same| format!("--same={same:?}").to_lowercase()));
+            let ours = &engine.options.circumstances;
+            known = Known { user: site.user, ..conditions::known(ours, &conditions::other(ours, same)) };
         }
         let name = match (foreign, site.user) {
             (Some(engine), _) => {
@@ -94,27 +82,23 @@ impl<'a> Child<'a> {
             (None, Some(user)) => format!("elsewhere as user {user}"),
             (None, None) => "elsewhere".to_owned(),
         };
-        let (store, known) = (site.store(number), Known::default());
         Child {
             site,
             name,
-            store,
+            store: site.store(number),
             engine: foreign,
-            same: Vec::new(),
             known,
             options,
             secrets: engine.options.secrets.clone(),
         }
     }
 
-    fn command(&self, names: &[Name]) -> std::io::Result<Command> {
+    fn run(&self, names: &[Name]) -> std::io::Result<std::process::Output> {
         let mut command = Command::new("/bin/sh");
         command.args(["-c", "umask 077; exec \"$0\" \"$@\""]).arg(self.site.tool()?);
         command.arg("--home").arg(&self.store).arg("--tree").arg(self.site.tree());
         command.arg("build").args(&self.options);
         if self.engine.is_none() {
-            command.arg("--elsewhere");
-            command.args(self.same.iter().map(|same| format!("--same={same:?}").to_lowercase()));
             // Nothing of ours, but what finds programs and shows progress.
             command.env_clear();
             let kept = ["PATH", "TERM", "NO_COLOR"];
@@ -122,11 +106,12 @@ impl<'a> Child<'a> {
             command.env("HOME", &self.store);
         }
         command.envs(ENVIRONMENT).args(names.iter().map(Name::as_str));
-        command.current_dir(&self.store).stdin(Stdio::null()).stdout(Stdio::piped());
+        command.current_dir(&self.store).stdin(Stdio::null());
         if let Some(user) = self.owner() {
             command.uid(user.0).gid(user.1);
         }
-        Ok(command)
+        let secrets = self.secrets.for_child()?;
+        command.args(secrets.iter().map(|(option, _)| option)).stderr(Stdio::inherit()).output()
     }
 }
 
@@ -149,11 +134,7 @@ impl Witness for Child<'_> {
     }
 
     fn build(&mut self, names: &[Name]) -> Result<BTreeMap<Name, Digest>, String> {
-        let mut command = self.command(names).map_err(|error| error.to_string())?;
-        let secrets = self.secrets.for_child().map_err(|error| error.to_string())?;
-        command.args(secrets.iter().map(|(option, _)| option));
-        let child = command.stderr(Stdio::inherit()).spawn().map_err(|error| error.to_string())?;
-        let output = child.wait_with_output().map_err(|error| error.to_string())?;
+        let output = self.run(names).map_err(|error| error.to_string())?;
         if !output.status.success() {
             return Err(format!("it ended with {}", output.status));
         }
@@ -161,7 +142,7 @@ impl Witness for Child<'_> {
             let (digest, name) = line.split_once(' ')?;
             Some((name.parse().ok()?, digest.parse().ok()?))
         };
-        let text = String::from_utf8_lossy(&output.stdout);
+        let text = lossy(&output.stdout);
         text.lines().map(line).collect::<Option<_>>().ok_or_else(|| format!("it said {text:?}"))
     }
 }

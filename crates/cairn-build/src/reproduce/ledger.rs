@@ -9,12 +9,14 @@
 //! The lines are sorted. The file is unsigned and only informs readers; no trust decision reads it.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
+use std::fs::File;
 use std::io;
 use std::path::Path;
 
+use cairn_core::atomic;
 use cairn_core::digest::Digest;
 use cairn_core::platform::Platform;
+use cairn_core::text::table_lines;
 use cairn_core::tree::{Name, read_text};
 use rustix::fs::{FlockOperation, flock};
 
@@ -63,8 +65,8 @@ impl Entry {
 /// Reads the file of the tree at `root`. A missing file has no entries.
 pub fn read(root: &Path) -> io::Result<BTreeSet<Entry>> {
     let text = read_text(root, FILE).map_err(io::Error::other)?.unwrap_or_default();
-    let lines = text.lines().zip(1..).filter(|(line, _)| !line.trim().is_empty() && !line.starts_with('#'));
-    let invalid = |number: u32| {
+    let lines = table_lines(&text);
+    let invalid = |number: usize| {
         io::Error::other(format!("line {number}: expected package, image, engine and CPU, separated by tabs"))
     };
     lines.map(|(line, number)| Entry::parse(line).ok_or_else(|| invalid(number))).collect()
@@ -82,7 +84,5 @@ pub fn add(root: &Path, new: Entry) -> io::Result<()> {
         let start = start.map(|start| format!("\t{start}")).unwrap_or_default();
         text += &format!("{package}\t{image}\t{engine}\t{cpu}{start}\n");
     }
-    let part = root.join(format!(".{FILE}.{}", std::process::id()));
-    io::Write::write_all(&mut File::create_new(&part)?, text.as_bytes())?;
-    fs::rename(part, root.join(FILE))
+    atomic::replace(&root.join(FILE), text.as_bytes())
 }

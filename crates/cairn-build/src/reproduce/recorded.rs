@@ -25,12 +25,12 @@ pub fn rebuild(
     same: &[Same],
     record_in: Option<&Path>,
 ) -> Result<(Vec<Reproduced>, Option<Failure>)> {
-    let missing = engine.unfinished(targets).map_err(|error| Failure::from(&error))?;
+    let missing = engine.unfinished(targets)?;
     if let Some(name) = missing.iter().find(|name| engine.recorded(name).is_none()) {
         return Err(Failure::failed(format!("{name} has no recorded digest to compare with"))
             .suggest(format!("reproduce {name}    # builds it twice")));
     }
-    let finished = engine.finished_all(targets).map_err(|error| Failure::from(&error))?;
+    let finished = engine.finished_all(targets)?;
     engine.imported = finished.into_iter().map(|(name, built)| (name, built.record.clone())).collect();
     let usual = engine.options.clone();
     let circumstances = conditions::other(&usual.circumstances, same);
@@ -58,7 +58,7 @@ pub fn rebuild(
     engine.imported.clear();
     let failure = failure.or_else(|| recorder?.failure());
 
-    let finished = engine.finished_all(&missing).map_err(|error| Failure::from(&error))?;
+    let finished = engine.finished_all(&missing)?;
     let results = missing.iter().filter_map(|name| {
         Some(Reproduced {
             witness: "as recorded".to_owned(),
@@ -69,7 +69,7 @@ pub fn rebuild(
     });
     let equal: Vec<_> = results.filter(Reproduced::is_equal).collect();
     for result in &equal {
-        engine.note(&result.first, std::slice::from_ref(result)).map_err(doing("write to the store"))?;
+        super::note(&engine.store, result).map_err(doing("write to the store"))?;
     }
     Ok((equal, failure))
 }

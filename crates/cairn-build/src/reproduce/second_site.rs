@@ -5,14 +5,18 @@
 use super::Same;
 use crate::Engine;
 use crate::files::checkout::changed;
+use crate::layer;
 use cairn_core::digests::{Digests, Entry};
+use cairn_core::disk::entries;
+use cairn_core::disk::file_name;
+use cairn_core::disk::set_mode;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::remove_all;
 use cairn_core::tree::{Name, Package, StatCache, Tree, read_text};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, DirBuilder, File};
 use std::io;
-use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt, chown, symlink};
+use std::os::unix::fs::{DirBuilderExt, MetadataExt, chown, symlink};
 use std::path::{Path, PathBuf};
 
 /// A file that is locked for as long as somebody builds in the directory that it is in.
@@ -158,9 +162,8 @@ impl SecondSite {
     /// Leaves the logs for a person to look at: no later run sweeps them away.
     pub fn keep_logs(&mut self) {
         self.kept = true;
-        let list = |dir: &Path| fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
-        for part in list(&self.root) {
-            let unwanted = if part.join("logs").is_dir() { list(&part).collect() } else { vec![part] };
+        for part in entries(&self.root) {
+            let unwanted = if part.join("logs").is_dir() { entries(&part) } else { vec![part] };
             for path in unwanted.iter().filter(|path| !path.ends_with("logs")) {
                 let _ = remove_all(path);
             }
@@ -211,12 +214,13 @@ fn lock(directory: &Path) -> io::Result<File> {
 /// Removes what our killed processes left in `place`; what cannot be removed stays.
 fn sweep(place: &Path) {
     let us = rustix::process::geteuid().as_raw();
-    for entry in fs::read_dir(place).into_iter().flatten().flatten() {
-        let ours = entry.file_name().to_string_lossy().starts_with("reproduce-")
-            && entry.metadata().is_ok_and(|meta| meta.is_dir() && meta.uid() == us);
-        let Some(file) = ours.then(|| File::open(entry.path().join(IN_USE)).ok()).flatten() else { continue };
-        if flock(&file, FlockOperation::NonBlockingLockExclusive).is_ok() {
-            let _ = remove_all(&entry.path());
+    for path in entries(place) {
+        if file_name(&path).starts_with("reproduce-")
+            && path.symlink_metadata().is_ok_and(|meta| meta.is_dir() && meta.uid() == us)
+            && let Ok(file) = File::open(path.join(IN_USE))
+            && flock(&file, FlockOperation::NonBlockingLockExclusive).is_ok()
+        {
+            let _ = remove_all(&path);
         }
     }
 }
@@ -258,16 +262,7 @@ fn copy(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn set_mode(path: &Path, mode: u32) -> io::Result<()> {
-    fs::set_permissions(path, fs::Permissions::from_mode(mode))
-}
-
 fn open_directories(dir: &Path) -> io::Result<()> {
-    for entry in fs::read_dir(dir)? {
-        let entry = entry?;
-        if entry.file_type()?.is_dir() {
-            open_directories(&entry.path())?;
-        }
-    }
+    layer::walk(dir, b"", &mut |disk, _, meta| if meta.is_dir() { set_mode(disk, 0o755) } else { Ok(()) })?;
     set_mode(dir, 0o755)
 }

@@ -2,7 +2,7 @@
 
 use super::child::Child;
 use super::second_site::SecondSite;
-use super::{ReproduceError, Reproduced, Same, Witness, ledger};
+use super::{ReproduceError, Reproduced, Same, ledger};
 use crate::drivers::{EMBEDDED, Foreign};
 use crate::record::BuildRecord;
 use crate::{Built, Engine, Error};
@@ -45,7 +45,7 @@ impl Witnesses {
         record: &BuildRecord,
         recorded: Option<&BTreeSet<ledger::Entry>>,
     ) -> Result<Option<String>> {
-        let known = engine.reproduced(record);
+        let known = super::reproduced(&engine.store, record);
         let known = known.map_err(|e| Failure::failed("the store cannot be read").because(&e))?;
         let is_recorded =
             |name: &str| recorded.is_none_or(|all| all.contains(&ledger::Entry::here(record, name)));
@@ -70,7 +70,7 @@ pub fn require_engines(witnesses: &Witnesses) -> Result<()> {
 pub fn require_support(engine: &Engine, witnesses: &Witnesses, targets: &[Name]) -> Result<()> {
     let Some(named) = witnesses.named.first() else { return Ok(()) };
     for name in targets {
-        if let Some(reason) = engine.refusal(name).map_err(|error| Failure::from(&error))? {
+        if let Some(reason) = super::refusal(engine, name)? {
             return Err(Failure::failed(format!("{} cannot build {name}", named.name()))
                 .cause(reason)
                 .suggest(format!("reproduce --with none {name}    # without another engine")));
@@ -102,7 +102,7 @@ pub fn first(engine: &mut Engine, targets: &[Name]) -> Result<(Vec<Arc<Built>>, 
             let digests = engine.digests.get_mut().expect("no panic while it is held");
             digests.retain(|name| all.iter().all(|difference| difference.name != *name));
             let failure = Failure::from(&Error::DigestDiffers(all));
-            Ok((engine.build(targets).map_err(|error| Failure::from(&error))?, Some(failure)))
+            Ok((engine.build(targets)?, Some(failure)))
         }
         Err(error) => Err(Failure::from(&error)),
     }
@@ -115,16 +115,16 @@ pub fn ask(
     report: &dyn Report,
     targets: &[Name],
     site: &SecondSite,
-) -> std::result::Result<Vec<(&'static str, Reproduced)>, ReproduceError> {
+) -> Result<Vec<(&'static str, Reproduced)>, ReproduceError> {
     let told = &mut |name: &Name| report.note(&format!("{name}: comparing"));
-    let mut own = Child::cairn(engine, &witnesses.same, witnesses.quiet, site);
-    let results = engine.reproduce(targets, witnesses.all, &mut [&mut own as &mut dyn Witness], told)?;
+    let mut own = Child::new(None, engine, witnesses, site, 1);
+    let results = super::reproduce(engine, targets, witnesses.all, &mut own, told)?;
     let mut results: Vec<_> = results.into_iter().map(|result| (EMBEDDED, result)).collect();
     for (index, foreign) in witnesses.engines(engine).into_iter().enumerate() {
         // An engine that `auto` chose skips the packages that it cannot build.
         let mut able = Vec::new();
         for name in targets {
-            match engine.refusal(name)? {
+            match super::refusal(engine, name)? {
                 None => able.push(name.clone()),
                 Some(why) => report.note(&format!("{name}: not built by {}: {why}", foreign.name())),
             }
@@ -132,12 +132,12 @@ pub fn ask(
         if able.is_empty() {
             continue;
         }
-        let mut other = Child::foreign(foreign, engine, witnesses.quiet, site, index + 2);
-        let theirs = engine.reproduce(&able, false, &mut [&mut other as &mut dyn Witness], told)?;
+        let mut other = Child::new(Some(foreign), engine, witnesses, site, index + 2);
+        let theirs = super::reproduce(engine, &able, false, &mut other, told)?;
         results.extend(theirs.into_iter().map(|result| (foreign.name(), result)));
     }
     for (witness, result) in results.iter().filter(|(_, result)| result.is_equal()) {
-        engine.adopt(&result.first.record, witness)?;
+        crate::engine::reproduced::adopt(engine, &result.first.record, witness)?;
     }
     Ok(results)
 }

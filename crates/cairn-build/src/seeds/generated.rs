@@ -19,6 +19,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
 use cairn_core::text::count;
+use cairn_core::text::table_lines;
 use cairn_core::tree::{Name, Package, read_text};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -54,15 +55,14 @@ pub fn rows<'a, T>(
     text: &'a str,
     mut row: impl FnMut(&[&'a str]) -> Option<T>,
 ) -> Result<Vec<T>> {
-    let lines = text.lines().zip(1..);
-    let parse = |(line, number): (&'a str, u32)| {
+    let parse = |(line, number): (&'a str, usize)| {
         row(&Vec::from_iter(line.split('\t'))).ok_or_else(|| {
             Failure::failed(format!("{file}:{number}: this line is malformed")).hint(
                 "correct or delete it; docs/guides/provenance.md lists the fields, which are separated by tabs",
             )
         })
     };
-    lines.filter(|(line, _)| !line.trim().is_empty() && !line.starts_with('#')).map(parse).collect()
+    table_lines(text).map(parse).collect()
 }
 
 /// Files that were not found equal, for one reason.

@@ -16,6 +16,7 @@
 
 use cairn_core::containerfile::ignore::{BadPattern, Patterns};
 use cairn_core::failure::{Failure, doing};
+use cairn_core::text::table_lines;
 use cairn_core::tree::{OPAQUE, Package};
 
 /// What becomes of a file. `cairn seeds` prints them in this order.
@@ -74,24 +75,14 @@ impl Line {
     }
 }
 
-/// A line that says nothing.
+/// A line that says nothing. Its number is counted from 1.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 pub enum Error {
-    /// Only a pattern.
     #[error("line {number}: {pattern} stays, but why? Expected `PATTERN  REASON`")]
-    NoReason {
-        /// Counted from 1.
-        number: usize,
-        /// The pattern.
-        pattern: String,
-    },
+    NoReason { number: usize, pattern: String },
     /// A pattern that means nothing, or takes back what was never given.
     #[error("line {number}: {text:?} is not a pattern", text = bad.text)]
-    Pattern {
-        /// Counted from 1.
-        number: usize,
-        bad: BadPattern,
-    },
+    Pattern { number: usize, bad: BadPattern },
 }
 
 /// The lines of a package's file.
@@ -103,11 +94,10 @@ pub fn of(package: &Package) -> Result<Vec<Line>, Failure> {
 
 /// Reads the file's text.
 pub fn parse(text: &str) -> Result<Vec<Line>, Error> {
-    let lines = text.lines().zip(1..).map(|(line, number)| (line.trim(), number));
-    lines.filter(|(line, _)| !line.is_empty() && !line.starts_with('#')).map(parse_line).collect()
+    table_lines(text).map(|(line, number)| parse_line(line.trim(), number)).collect()
 }
 
-fn parse_line((line, number): (&str, usize)) -> Result<Line, Error> {
+fn parse_line(line: &str, number: usize) -> Result<Line, Error> {
     let no_reason = || Error::NoReason { number, pattern: line.to_owned() };
     let (pattern, reason) = line.split_once(char::is_whitespace).ok_or_else(no_reason)?;
     let patterns = Patterns::new([pattern]);

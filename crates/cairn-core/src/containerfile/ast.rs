@@ -9,7 +9,7 @@ use super::Error;
 pub use super::word::{Span, Word};
 
 /// A whole Containerfile.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Recipe {
     /// The name it was parsed under, for errors.
     pub path: String,
@@ -65,7 +65,6 @@ pub struct Instruction {
 
 /// The instructions of the dialect, except `FROM`.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "each is named after its instruction")]
 pub enum Kind {
     Arg(Vec<Arg>),
     Env(Vec<Pair>),
@@ -102,7 +101,6 @@ pub struct Arg {
 
 /// One `key=value` of `ENV` or `LABEL`; both sides are expanded.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "the names say it")]
 pub struct Pair {
     pub key: Word,
     pub value: Word,

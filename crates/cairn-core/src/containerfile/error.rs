@@ -29,7 +29,7 @@ impl Source<'_> {
 }
 
 /// What is wrong with a Containerfile, and where.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub struct Error {
     /// The name given to the parser, shown first so that editors can jump to it.
     pub path: Box<str>,
@@ -81,11 +81,7 @@ impl Error {
 
 /// The nearest character boundary at or before `at`.
 fn floor_char(text: &str, at: usize) -> usize {
-    let mut at = at.min(text.len());
-    while !text.is_char_boundary(at) {
-        at -= 1;
-    }
-    at
+    (0..=at.min(text.len())).rfind(|at| text.is_char_boundary(*at)).unwrap_or(0)
 }
 
 impl Error {
@@ -126,8 +122,6 @@ impl fmt::Display for Error {
         Ok(())
     }
 }
-
-impl std::error::Error for Error {}
 
 #[cfg(test)]
 mod tests {

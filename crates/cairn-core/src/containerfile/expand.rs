@@ -20,6 +20,9 @@ use std::ops::Range;
 
 use super::pattern::{Greed, Pattern};
 
+/// Gives the value of a variable.
+pub type Lookup<'a> = dyn FnMut(&str) -> Option<String> + 'a;
+
 const UNCLOSED: &str = "a closing }; a value with spaces needs quotes";
 
 /// How deep `${x:-${y:-…}}` may go.
@@ -50,7 +53,7 @@ impl Meter {
 }
 
 /// What is special in a text.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default)]
 pub struct Rules {
     /// `\` or `` ` ``.
     pub escape: char,
@@ -67,8 +70,7 @@ pub struct Rules {
 impl Rules {
     /// For words of instructions.
     pub fn word(escape: char) -> Self {
-        let [plain_quotes, raw_quotes, raw_escapes, keep_unset] = [false; 4];
-        Self { escape, plain_quotes, raw_quotes, raw_escapes, keep_unset }
+        Self { escape, ..Self::default() }
     }
 
     /// For the body of a here-document, whatever the escape character of the file.
@@ -89,12 +91,7 @@ pub struct Problem {
 }
 
 /// Expands a text to one string. `lookup` gives the value of a variable.
-pub fn expand(
-    text: &str,
-    rules: Rules,
-    meter: &Meter,
-    lookup: &mut dyn FnMut(&str) -> Option<String>,
-) -> Result<String, Problem> {
+pub fn expand(text: &str, rules: Rules, meter: &Meter, lookup: &mut Lookup<'_>) -> Result<String, Problem> {
     Lexer::new(text, rules, meter, lookup).until(None, rules.raw_escapes).map(|out| out.text)
 }
 
@@ -104,7 +101,7 @@ pub fn expand_split(
     text: &str,
     rules: Rules,
     meter: &Meter,
-    lookup: &mut dyn FnMut(&str) -> Option<String>,
+    lookup: &mut Lookup<'_>,
 ) -> Result<Vec<String>, Problem> {
     Lexer::new(text, rules, meter, lookup).until(None, rules.raw_escapes).map(Output::into_words)
 }
@@ -126,7 +123,6 @@ struct Output {
     text: String,
     words: Vec<String>,
     word: String,
-    in_word: bool,
 }
 
 impl Output {
@@ -140,23 +136,18 @@ impl Output {
     fn push_raw(&mut self, c: char) {
         self.text.push(c);
         self.word.push(c);
-        self.in_word = true;
     }
 
     fn split(&mut self, c: char) {
         if !c.is_whitespace() {
             self.word.push(c);
-            self.in_word = true;
-        } else if self.in_word && !self.word.is_empty() {
+        } else if !self.word.is_empty() {
             self.words.push(std::mem::take(&mut self.word));
-            self.in_word = false;
         }
     }
 
     fn into_words(mut self) -> Vec<String> {
-        if !self.word.is_empty() {
-            self.words.push(self.word);
-        }
+        self.split(' ');
         self.words
     }
 }
@@ -168,19 +159,14 @@ struct Lexer<'a> {
     /// Of the part being read: patterns keep their escapes.
     raw_escapes: bool,
     meter: &'a Meter,
-    lookup: &'a mut dyn FnMut(&str) -> Option<String>,
+    lookup: &'a mut Lookup<'a>,
     /// Values are not known: only the grammar counts.
     checking: bool,
     depth: u32,
 }
 
 impl<'a> Lexer<'a> {
-    fn new(
-        text: &'a str,
-        rules: Rules,
-        meter: &'a Meter,
-        lookup: &'a mut dyn FnMut(&str) -> Option<String>,
-    ) -> Self {
+    fn new(text: &'a str, rules: Rules, meter: &'a Meter, lookup: &'a mut Lookup<'a>) -> Self {
         let raw_escapes = rules.raw_escapes;
         Self { text, at: 0, rules, raw_escapes, meter, lookup, checking: false, depth: 0 }
     }
@@ -221,17 +207,13 @@ impl<'a> Lexer<'a> {
         while let Some(c) = self.peek() {
             match c {
                 _ if Some(c) == stop => {
-                    self.at += c.len_utf8();
+                    self.next();
                     self.raw_escapes = outer;
                     return Ok(out);
                 }
                 '\'' if !self.rules.plain_quotes => self.single_quoted(&mut out)?,
                 '"' if !self.rules.plain_quotes => self.double_quoted(&mut out)?,
-                '$' => {
-                    let value = self.value()?;
-                    out.text.push_str(&value);
-                    value.chars().for_each(|c| out.split(c));
-                }
+                '$' => self.value()?.chars().for_each(|c| out.push(c)),
                 _ if c == self.rules.escape => {
                     self.at += c.len_utf8();
                     if raw_escapes {
@@ -265,7 +247,6 @@ impl<'a> Lexer<'a> {
         };
         self.at = start + length + 2;
         let keep = if self.rules.raw_quotes { start..self.at } else { start + 1..self.at - 1 };
-        out.in_word = true;
         self.text[keep].chars().for_each(|c| out.push_raw(c));
         Ok(())
     }
@@ -273,7 +254,6 @@ impl<'a> Lexer<'a> {
     fn double_quoted(&mut self, out: &mut Output) -> Result<(), Problem> {
         let start = self.at;
         self.at += 1;
-        out.in_word = true;
         if self.rules.raw_quotes {
             out.push_raw('"');
         }
@@ -348,13 +328,9 @@ impl<'a> Lexer<'a> {
 
     /// `${…}`, behind the brace.
     fn braced(&mut self, start: usize) -> Result<String, Problem> {
-        match self.peek() {
-            None => return self.problem(start, "${ without }", UNCLOSED),
-            Some('{' | '}' | ':') => {
-                self.next();
-                return self.problem(start, "${ without a name", "${NAME}");
-            }
-            Some(_) => {}
+        if let Some('{' | '}' | ':') = self.peek() {
+            self.next();
+            return self.problem(start, "${ without a name", "${NAME}");
         }
         let name = self.name();
         let modifier_at = self.at;
@@ -397,10 +373,7 @@ impl<'a> Lexer<'a> {
         if value.is_none() && self.rules.keep_unset {
             return Ok(format!("${{{name}{}{word}}}", &self.text[modifier_at..written]));
         }
-        let missing = match &value {
-            None => true,
-            Some(value) => colon && value.is_empty(),
-        };
+        let missing = value.as_ref().is_none_or(|value| colon && value.is_empty());
         match operator {
             '-' if missing => Ok(word),
             '+' => Ok(if missing { String::new() } else { word }),

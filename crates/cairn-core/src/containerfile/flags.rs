@@ -29,10 +29,8 @@ pub(super) fn take(line: &Word) -> (Vec<Flag>, Word) {
         if word.text == "--" {
             break;
         }
-        let name_end = word.text.find('=').unwrap_or(word.text.len());
-        let name = word.text[2..name_end.max(2)].to_owned();
-        let value = (name_end < word.text.len()).then(|| word.slice_from(name_end + 1));
-        flags.push(Flag { span, name, value });
+        let (name, value) = word.split_assignment();
+        flags.push(Flag { span, name: name.text[2..].to_owned(), value });
     }
     (flags, line.slice_from(at).trim())
 }

@@ -27,10 +27,7 @@ impl Mark {
     pub fn parse(word: &str) -> Option<Self> {
         let digits = word.len() - word.trim_start_matches(|c: char| c.is_ascii_digit()).len();
         let rest = word[digits..].strip_prefix("<<")?;
-        let (chomp, rest) = match rest.strip_prefix('-') {
-            Some(rest) => (true, rest),
-            None => (false, rest),
-        };
+        let (chomp, rest) = (rest.starts_with('-'), rest.strip_prefix('-').unwrap_or(rest));
         if rest.is_empty() || rest.contains('<') {
             return None;
         }

@@ -155,10 +155,8 @@ fn directive(comment: &str) -> Option<(String, &str)> {
 }
 
 fn is_standard_syntax(value: &str) -> bool {
-    let image = value.split(' ').next().unwrap_or_default();
-    let image = image.split('@').next().unwrap_or_default();
-    let image = image.strip_prefix("docker.io/").unwrap_or(image);
-    let name = image.split(':').next().unwrap_or_default();
+    let name =
+        value.strip_prefix("docker.io/").unwrap_or(value).split([' ', '@', ':']).next().unwrap_or_default();
     matches!(name, "docker/dockerfile" | "docker/dockerfile-upstream")
 }
 

@@ -7,6 +7,7 @@ pub(super) mod mount;
 use std::cell::Cell;
 use std::collections::HashSet;
 
+use super::ast::{Add, Copy};
 use super::error::Source;
 use super::expand::{self, Rules};
 use super::flags::{self, Flags};
@@ -87,16 +88,8 @@ fn recipe(source: Source<'_>, is_application: bool) -> Result<Recipe, Error> {
     let (names, words) = (HashSet::new(), Cell::new(0));
     let mut parser = Parser { source, lines: Lines::new(source), names, words, is_application };
     let mut instructions = 0;
-    let mut recipe = Recipe {
-        path: path.to_owned(),
-        text: text.to_owned(),
-        escape: '\\',
-        comment: Vec::new(),
-        global_args: Vec::new(),
-        stages: Vec::new(),
-        is_application,
-        contexts: Default::default(),
-    };
+    let mut recipe =
+        Recipe { path: path.to_owned(), text: text.to_owned(), is_application, ..Recipe::default() };
     while let Some(line) = parser.lines.logical()? {
         let line = line.trim();
         if line.text.is_empty() {
@@ -140,7 +133,36 @@ pub(super) struct Line<'a> {
     pub whole: &'a Word,
 }
 
-impl Parser<'_> {
+impl Line<'_> {
+    /// What follows the flags; without that, the name.
+    pub fn value_span(&self) -> Span {
+        if self.rest.text.is_empty() { self.name_span } else { self.rest.span() }
+    }
+}
+
+impl<'a> Parser<'a> {
+    pub fn refuse<T>(
+        &self,
+        span: Span,
+        message: impl Into<String>,
+        expected: impl Into<String>,
+    ) -> Result<T, Error> {
+        Err(Error::new(self.source.path, self.source.text, span, message, expected))
+    }
+
+    /// The flags of a line: see [`Flags::new`].
+    pub fn flags(&self, line: &Line<'_>, known: &[&str], repeatable: &[&str]) -> Result<Flags<'a>, Error> {
+        Flags::new(self.source, line.flags.clone(), &line.name, known, repeatable)
+    }
+
+    /// As [`Parser::checked`], for a word that may be absent.
+    pub fn checked_if_any(&self, word: Option<Word>) -> Result<Option<Word>, Error> {
+        word.map(|word| self.checked(word)).transpose()
+    }
+
+    pub fn all_checked(&self, words: Vec<Word>) -> Result<Vec<Word>, Error> {
+        words.into_iter().map(|word| self.checked(word)).collect()
+    }
     fn instruction(&mut self, text: &Word, recipe: &mut Recipe) -> Result<(), Error> {
         let (name, rest) = split::first(text);
         let (flags, rest) = flags::take(&rest);
@@ -157,14 +179,14 @@ impl Parser<'_> {
         let stage = recipe.stages.last_mut();
         if stage.is_none() && line.name != "ARG" {
             let message = format!("{} before the first FROM", line.name);
-            return Err(self.source.error(line.name_span, message, "ARG or FROM"));
+            return self.refuse(line.name_span, message, "ARG or FROM");
         }
-        let (kind, heredocs_end) = instructions::parse(self, line)?;
+        let kind = instructions::parse(self, line)?;
         match (stage, kind) {
             (None, Kind::Arg(args)) => recipe.global_args.extend(args),
             (None, _) => {}
             (Some(stage), kind) => {
-                let span = Span { end: heredocs_end.unwrap_or(span.end), ..span };
+                let span = Span { end: heredocs_end(&kind).unwrap_or(span.end), ..span };
                 let text = with_heredoc(shown, &kind);
                 stage.instructions.push(Instruction { span, text, kind });
             }
@@ -181,7 +203,7 @@ impl Parser<'_> {
         }
         if let Some((_, why)) = REFUSED.iter().find(|(name, _)| *name == line.name) {
             let message = format!("{} is not supported: {why}", line.name);
-            return Err(self.source.error(
+            return self.refuse(
                 line.name_span,
                 message,
                 if self.is_application {
@@ -189,30 +211,30 @@ impl Parser<'_> {
                 } else {
                     ""
                 },
-            ));
+            );
         }
         let expected = match nearest(&line.name, &KNOWN) {
             Some(name) => format!("did you mean {name}?"),
             None => format!("one of {}", KNOWN.join(" ")),
         };
         let message = format!("unknown instruction {}", line.name);
-        Err(self.source.error(line.name_span, message, expected))
+        self.refuse(line.name_span, message, expected)
     }
 
     fn from(&mut self, line: Line<'_>) -> Result<Stage, Error> {
-        let flags = Flags::new(self.source, line.flags, "FROM", &["platform"], &[])?;
+        let platform = self.flags(&line, &["platform"], &[])?.value("platform")?;
         let words = split::blanks(&line.rest);
         let name = match words.as_slice() {
             [_] => None,
             [_, as_, name] if as_.text.eq_ignore_ascii_case("as") => Some(name),
             _ => {
-                let span = if words.is_empty() { line.name_span } else { line.rest.span() };
+                let span = line.value_span();
                 let message = "FROM takes one image and an optional stage name";
-                return Err(self.source.error(span, message, "FROM IMAGE or FROM IMAGE AS NAME"));
+                return self.refuse(span, message, "FROM IMAGE or FROM IMAGE AS NAME");
             }
         };
         let name = name.map(|name| self.stage_name(name)).transpose()?;
-        let platform = flags.value("platform")?.map(|word| self.checked(word)).transpose()?;
+        let platform = self.checked_if_any(platform)?;
         let base = self.checked(words[0].clone())?;
         let span = line.whole.span();
         Ok(Stage { span, name, base, platform, instructions: Vec::new() })
@@ -220,7 +242,8 @@ impl Parser<'_> {
 
     fn stage_name(&mut self, word: &Word) -> Result<String, Error> {
         let name = word.text.to_ascii_lowercase();
-        let error = |message, expected| Err(self.source.error(word.span(), message, expected));
+        let source = self.source;
+        let error = |message, expected| Err(source.error(word.span(), message, expected));
         let right = name.starts_with(|c: char| c.is_ascii_lowercase())
             && name
                 .bytes()
@@ -232,10 +255,9 @@ impl Parser<'_> {
         if matches!(name.as_str(), "scratch" | "context") {
             return error(format!("{name:?} is a reserved name"), "another name");
         }
-        if self.names.contains(&name) {
+        if !self.names.insert(name.clone()) {
             return error(format!("a second stage {name:?}"), "a name that no other stage has");
         }
-        self.names.insert(name.clone());
         Ok(name)
     }
 
@@ -244,7 +266,7 @@ impl Parser<'_> {
         self.words.set(self.words.get() + words.len());
         match words.last() {
             Some(last) if self.words.get() > MAX_WORDS => {
-                Err(self.source.error(last.span(), "too many words", "at most 100,000 in one file"))
+                self.refuse(last.span(), "too many words", "at most 100,000 in one file")
             }
             _ => Ok(words),
         }
@@ -275,7 +297,7 @@ impl Parser<'_> {
                 let expected = format!("a line that is exactly {name}");
                 let at = line.text.find("<<").unwrap_or(0);
                 let end = line.text[at..].find(' ').map_or(line.text.len(), |end| at + end);
-                return Err(self.source.error(line.locate_range(at..end), message, expected));
+                return self.refuse(line.locate_range(at..end), message, expected);
             };
             found.push(heredoc);
         }
@@ -325,27 +347,19 @@ fn with_heredoc(shown: String, kind: &Kind) -> String {
 
 /// The candidate that differs in at most two letters.
 pub(crate) fn nearest<'a>(text: &str, candidates: &[&'a str]) -> Option<&'a str> {
-    let scored = candidates.iter().map(|candidate| (distance(text, candidate), *candidate));
+    let scored = candidates.iter().map(|candidate| {
+        (strsim::osa_distance(&format!("{text:.64}"), &format!("{candidate:.64}")), *candidate)
+    });
     let (score, best) = scored.min_by_key(|(score, _)| *score)?;
     (score <= 2 && score < best.len().min(text.len())).then_some(best)
 }
 
-/// How many letters must be changed, added or removed, transpositions counted as one.
-fn distance(a: &str, b: &str) -> usize {
-    let a: Vec<char> = a.chars().take(64).collect();
-    let b: Vec<char> = b.chars().take(64).collect();
-    let mut rows: Vec<Vec<usize>> = vec![(0..=b.len()).collect()];
-    for i in 1..=a.len() {
-        let mut row = vec![i];
-        for j in 1..=b.len() {
-            let change = usize::from(a[i - 1] != b[j - 1]);
-            let mut best = (rows[i - 1][j] + 1).min(row[j - 1] + 1).min(rows[i - 1][j - 1] + change);
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
-                best = best.min(rows[i - 2][j - 2] + 1);
-            }
-            row.push(best);
-        }
-        rows.push(row);
-    }
-    rows[a.len()][b.len()]
+/// Where the line that ends the last here-document ends.
+fn heredocs_end(kind: &Kind) -> Option<u32> {
+    let heredocs = match kind {
+        Kind::Run(run) => &run.heredocs,
+        Kind::Copy(Copy { transfer, .. }) | Kind::Add(Add { transfer, .. }) => &transfer.inline,
+        _ => return None,
+    };
+    heredocs.last().map(|heredoc| heredoc.content.span().end + heredoc.name.len() as u32)
 }

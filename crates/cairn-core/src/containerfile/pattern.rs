@@ -53,19 +53,13 @@ impl Pattern {
 
     /// `value` without what the pattern matches at its start.
     pub fn trim_start<'v>(&self, value: &'v str, greed: Greed) -> &'v str {
-        let chars: Vec<char> = value.chars().collect();
-        let matched = ends(&self.0, &chars, greed)[0].unwrap_or(0);
-        let bytes: usize = chars[..matched].iter().map(|c| c.len_utf8()).sum();
-        &value[bytes..]
+        &value[matched(&self.0, value.chars(), greed)..]
     }
 
     /// `value` without what the pattern matches at its end.
     pub fn trim_end<'v>(&self, value: &'v str, greed: Greed) -> &'v str {
-        let chars: Vec<char> = value.chars().rev().collect();
         let tokens: Vec<Token> = self.0.iter().rev().copied().collect();
-        let matched = ends(&tokens, &chars, greed)[0].unwrap_or(0);
-        let bytes: usize = chars[..matched].iter().map(|c| c.len_utf8()).sum();
-        &value[..value.len() - bytes]
+        &value[..value.len() - matched(&tokens, value.chars().rev(), greed)]
     }
 
     /// `value` with the first match, or all of them, replaced; `None` if that is longer than
@@ -107,16 +101,15 @@ fn ends(tokens: &[Token], chars: &[char], greed: Greed) -> Vec<Option<usize>> {
     let mut ends: Vec<Option<usize>> = (0..=count).map(Some).collect();
     let mut next = vec![None; count + 1];
     for token in tokens.iter().rev() {
-        let one = |i: usize, wanted: &dyn Fn(char) -> bool, ends: &[Option<usize>]| {
-            (i < count && wanted(chars[i])).then(|| ends[i + 1]).flatten()
-        };
         for i in (0..=count).rev() {
+            let in_line = chars.get(i).is_some_and(|found| *found != '\n');
             next[i] = match *token {
-                Token::Char(c) => one(i, &|found| found == c, &ends),
-                Token::One => one(i, &|found| found != '\n', &ends),
+                Token::Char(c) if chars.get(i) == Some(&c) => ends[i + 1],
+                Token::One if in_line => ends[i + 1],
+                Token::Char(_) | Token::One => None,
                 Token::Any => {
                     // Either the star takes one more character, or it is done here.
-                    let more = one(i, &|found| found != '\n', &next);
+                    let more = if in_line { next[i + 1] } else { None };
                     match greed {
                         Greed::Longest => more.or(ends[i]),
                         Greed::Shortest => ends[i].or(more),
@@ -127,6 +120,12 @@ fn ends(tokens: &[Token], chars: &[char], greed: Greed) -> Vec<Option<usize>> {
         std::mem::swap(&mut ends, &mut next);
     }
     ends
+}
+
+/// How many bytes the tokens match at the start of `chars`.
+fn matched(tokens: &[Token], chars: impl Iterator<Item = char>, greed: Greed) -> usize {
+    let chars: Vec<char> = chars.collect();
+    chars[..ends(tokens, &chars, greed)[0].unwrap_or(0)].iter().map(|c| c.len_utf8()).sum()
 }
 
 #[cfg(test)]

@@ -16,19 +16,14 @@ fn is_blank(c: char) -> bool {
 
 /// Splits at white space.
 pub(super) fn blanks(line: &Word) -> Vec<Word> {
-    let mut words = Vec::new();
-    let mut start = None;
-    for (at, c) in line.text.char_indices() {
-        match (is_blank(c), start) {
-            (false, None) => start = Some(at),
-            (true, Some(from)) => {
-                words.push(line.slice(from..at));
-                start = None;
-            }
-            _ => {}
+    let (mut words, mut start) = (Vec::new(), 0);
+    for word in line.text.split(is_blank) {
+        if !word.is_empty() {
+            words.push(line.slice(start..start + word.len()));
         }
+        // Every blank is one byte.
+        start += word.len() + 1;
     }
-    words.extend(start.map(|from| line.slice_from(from)));
     words
 }
 

@@ -101,6 +101,14 @@ impl Word {
         self.slice(start..self.text.len())
     }
 
+    /// What stands before the first `=`, and what stands behind it if there is one.
+    pub(super) fn split_assignment(&self) -> (Self, Option<Self>) {
+        match self.text.find('=') {
+            Some(at) => (self.slice(0..at), Some(self.slice_from(at + 1))),
+            None => (self.clone(), None),
+        }
+    }
+
     /// Without white space on either side.
     pub(super) fn trim(&self) -> Self {
         let start = self.text.len() - self.text.trim_start().len();

@@ -25,11 +25,11 @@
 //! changes nothing.
 
 use std::collections::BTreeMap;
-use std::fmt::Write;
 
 use crate::digest::Digest;
 use crate::plan::{DEBIAN_MIRROR, ImageRef};
 use crate::platform::{ARGUMENT, CROSS};
+use crate::tree::FileEntry;
 use crate::tree::{FileKind, Name, Package, RECIPE};
 
 /// The digest of the definition, given the images of all its dependencies.
@@ -43,38 +43,27 @@ pub fn definition_digest(package: &Package, dependencies: &BTreeMap<Name, Digest
 
 /// The text that [`definition_digest`] hashes.
 pub fn definition_list(package: &Package, dependencies: &BTreeMap<Name, Digest>) -> String {
-    let mut text = format!("cairn definition 1\npackage {}\n", package.name);
-    if let Some(platform) = package.platform().unless_default() {
-        line(&mut text, format_args!("platform {platform}"));
-    }
-    let counts = |name: &str| {
-        !matches!(name, DEBIAN_MIRROR | "SOURCE_DATE_EPOCH" | ARGUMENT) && !name.starts_with(CROSS)
-    };
-    for (name, value) in package.args.iter().filter(|(name, _)| counts(name)) {
-        line(&mut text, format_args!("arg {name} {}\n{value}", value.len()));
-    }
-    if let FileKind::File { digest, .. } = &package.containerfile.kind {
-        line(&mut text, format_args!("recipe {digest} {RECIPE}"));
-    }
-    for setting in &package.settings {
-        line(&mut text, format_args!("{setting}"));
-    }
-    for entry in &package.files {
-        let path = &entry.path;
-        match &entry.kind {
-            FileKind::File { digest, executable } => {
-                let mode = if *executable { 755 } else { 644 };
-                line(&mut text, format_args!("file {mode} {digest} {path}"));
-            }
-            FileKind::Link { target } => {
-                line(&mut text, format_args!("link {} {path}", Digest::of(target.as_bytes())));
-            }
-            FileKind::EmptyDir => line(&mut text, format_args!("dir {path}")),
+    let mut lines = vec![format!("cairn definition 1\npackage {}", package.name)];
+    lines.extend(package.platform().unless_default().map(|platform| format!("platform {platform}")));
+    for (name, value) in package.args.iter() {
+        if !matches!(name.as_str(), DEBIAN_MIRROR | "SOURCE_DATE_EPOCH" | ARGUMENT)
+            && !name.starts_with(CROSS)
+        {
+            lines.push(format!("arg {name} {}\n{value}", value.len()));
         }
     }
-    for checksum in package.needs.sources.keys() {
-        line(&mut text, format_args!("source {checksum}"));
+    if let FileKind::File { digest, .. } = &package.containerfile.kind {
+        lines.push(format!("recipe {digest} {RECIPE}"));
     }
+    lines.extend_from_slice(&package.settings);
+    lines.extend(package.files.iter().map(|FileEntry { path, kind }| match kind {
+        FileKind::File { digest, executable } => {
+            format!("file {} {digest} {path}", if *executable { 755 } else { 644 })
+        }
+        FileKind::Link { target } => format!("link {} {path}", Digest::of(target.as_bytes())),
+        FileKind::EmptyDir => format!("dir {path}"),
+    }));
+    lines.extend(package.needs.sources.keys().map(|checksum| format!("source {checksum}")));
     for image in package.needs.images.keys() {
         let manifest = match image {
             ImageRef::Digest { digest, .. } => digest,
@@ -82,11 +71,7 @@ pub fn definition_list(package: &Package, dependencies: &BTreeMap<Name, Digest>)
                 dependencies.get(name).expect("the image of every dependency is given")
             }
         };
-        line(&mut text, format_args!("image {image} {manifest}"));
+        lines.push(format!("image {image} {manifest}"));
     }
-    text
-}
-
-fn line(text: &mut String, content: std::fmt::Arguments<'_>) {
-    writeln!(text, "{content}").expect("a string takes all that is written");
+    lines.join("\n") + "\n"
 }

@@ -112,19 +112,6 @@ fn a_broken_package_stops_only_who_needs_it() {
 }
 
 #[test]
-fn the_longest_chain_has_the_largest_weight() {
-    let tree = tree(&["a: b c", "b: d", "c:", "d:"]);
-    let nodes = order_by(&tree, &[name("t/a")], &|name| if name.base() == "c" { 10 } else { 1 });
-    let weights: Vec<(String, u64)> = nodes
-        .unwrap_or_else(|error| panic!("{error}"))
-        .into_iter()
-        .map(|node| (node.name.base().to_owned(), node.weight))
-        .collect();
-    let want = [("c", 11), ("d", 3), ("b", 2), ("a", 1)];
-    assert_eq!(weights, want.map(|(base, weight)| (base.to_owned(), weight)));
-}
-
-#[test]
 fn why_gives_the_shortest_chain() {
     let tree = tree(&["a: b c", "b: c", "c: d", "d:", "e:"]);
     let why = |from: &str, to: &str| {

@@ -4,9 +4,10 @@
 //! knows it may run something else than we would.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
 
 use crate::digest::Digest;
-use crate::json::{self, Value};
+use crate::json::Value;
 
 use super::{CONFIG_TYPE, Config, History, Image, LAYER_TYPE, Layer, MANIFEST_TYPE};
 
@@ -17,22 +18,8 @@ pub const MAX_LAYERS: usize = 127;
 
 /// Why documents from outside are not an image.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Error {
-    #[error("the {document} has {size} bytes, more than {MAX_DOCUMENT}")]
-    TooLong { document: &'static str, size: usize },
-    #[error("the {document} is not strict JSON: {source}")]
-    Json { document: &'static str, source: json::Error },
-    #[error("{place}: {problem}")]
-    Member { place: String, problem: String },
-    #[error("the manifest asks for the config {expected}, but was given {got}")]
-    WrongConfig { expected: Digest, got: Digest },
-    #[error("layer {index} is {layer} in the manifest, but {diff_id} in the config")]
-    WrongLayer { index: usize, layer: Digest, diff_id: Digest },
-    #[error("the manifest has {layers} layers and the config {diff_ids}")]
-    LayerCount { layers: usize, diff_ids: usize },
-    #[error("the history lists {history} layers, but there are {layers}")]
-    HistoryCount { history: usize, layers: usize },
-}
+#[error("{0}")]
+pub struct Error(String);
 
 /// Reads an image from its two documents and checks that they belong together.
 ///
@@ -43,22 +30,30 @@ pub fn read(manifest_bytes: &[u8], config_bytes: &[u8]) -> Result<Image, Error> 
     let (wanted, config_size, layers) = read_manifest(&manifest)?;
     let config_digest = Digest::of(config_bytes);
     if wanted != config_digest || config_size != config_bytes.len() as u64 {
-        return Err(Error::WrongConfig { expected: wanted, got: config_digest });
+        return Err(Error(format!(
+            "the manifest asks for the config {wanted}, but was given {config_digest}"
+        )));
     }
     let (config, diff_ids) = read_config(&document("config", config_bytes)?)?;
     if layers.len() != diff_ids.len() {
-        return Err(Error::LayerCount { layers: layers.len(), diff_ids: diff_ids.len() });
+        return Err(Error(format!(
+            "the manifest has {} layers and the config {}",
+            layers.len(),
+            diff_ids.len()
+        )));
     }
-    for (index, (layer, diff_id)) in layers.iter().zip(diff_ids).enumerate() {
+    for (index, (&Layer { digest, .. }, diff_id)) in layers.iter().zip(diff_ids).enumerate() {
         // A diff ID is the hash of the uncompressed layer (OCI image specification), and ours are never compressed.
-        if layer.digest != diff_id {
-            return Err(Error::WrongLayer { index, layer: layer.digest, diff_id });
+        if digest != diff_id {
+            return Err(Error(format!(
+                "layer {index} is {digest} in the manifest, but {diff_id} in the config"
+            )));
         }
     }
     let history = config.history.iter().filter(|entry| !entry.empty_layer).count();
     // Engines pair each history entry that is not empty with the next layer.
     if !config.history.is_empty() && history != layers.len() {
-        return Err(Error::HistoryCount { history, layers: layers.len() });
+        return Err(Error(format!("the history lists {history} layers, but there are {}", layers.len())));
     }
     Ok(Image { manifest: Digest::of(manifest_bytes), config_digest, layers, config })
 }
@@ -90,9 +85,9 @@ pub fn read_foreign_config(bytes: &[u8]) -> Result<(Config, Vec<Digest>), Error>
 
 fn document(name: &'static str, bytes: &[u8]) -> Result<Value, Error> {
     if bytes.len() > MAX_DOCUMENT {
-        return Err(Error::TooLong { document: name, size: bytes.len() });
+        return Err(Error(format!("the {name} has {} bytes, more than {MAX_DOCUMENT}", bytes.len())));
     }
-    Value::parse(bytes).map_err(|source| Error::Json { document: name, source })
+    Value::parse(bytes).map_err(|why| Error(format!("the {name} is not strict JSON: {why}")))
 }
 
 fn read_manifest(manifest: &Value) -> Result<(Digest, u64, Vec<Layer>), Error> {
@@ -105,7 +100,7 @@ fn read_manifest(manifest: &Value) -> Result<(Digest, u64, Vec<Layer>), Error> {
         members.must_equal("mediaType", &kind, MANIFEST_TYPE)?;
     }
     let config = descriptor("manifest.config", members.take("config"), CONFIG_TYPE)?;
-    let list = members.nullable("layers", |value| value.as_array().map(<[Value]>::to_vec))?;
+    let list = members.nullable("layers", Value::as_array)?;
     if list.len() > MAX_LAYERS {
         return Err(members.problem("layers", format!("more than {MAX_LAYERS}")));
     }
@@ -129,7 +124,7 @@ fn descriptor(place: &str, value: Option<&Value>, media_type: &str) -> Result<La
 }
 
 fn digest(members: &Members, key: &str, text: &str) -> Result<Digest, Error> {
-    text.parse().map_err(|error| members.problem(key, format!("{error}")))
+    text.parse().map_err(|error| members.problem(key, error))
 }
 
 fn read_config(config: &Value) -> Result<(Config, Vec<Digest>), Error> {
@@ -140,12 +135,12 @@ fn read_config(config: &Value) -> Result<(Config, Vec<Digest>), Error> {
         ..Config::default()
     };
     members.take("created");
-    result.author = members.optional("author", text)?.unwrap_or_default();
+    result.author = members.or_empty("author", text)?;
     if let Some(execution) = members.take("config") {
         read_execution(execution, &mut result)?;
     }
-    let history = members.optional("history", |value| value.as_array().map(<[Value]>::to_vec))?;
-    result.history = history.iter().flatten().map(read_history).collect::<Result<_, _>>()?;
+    result.history =
+        members.or_empty("history", Value::as_array)?.iter().map(read_history).collect::<Result<_, _>>()?;
     let mut rootfs = Members::of("config.rootfs", members.take("rootfs").unwrap_or(&Value::Null))?;
     let kind = rootfs.required("type", text)?;
     rootfs.must_equal("type", &kind, "layers")?;
@@ -158,19 +153,22 @@ fn read_config(config: &Value) -> Result<(Config, Vec<Digest>), Error> {
 
 fn read_execution(execution: &Value, config: &mut Config) -> Result<(), Error> {
     let mut members = Members::of("config.config", execution)?;
-    config.user = members.optional("User", text)?.unwrap_or_default();
-    config.exposed_ports = members.optional("ExposedPorts", set)?.unwrap_or_default();
-    config.env = members.optional("Env", strings)?.unwrap_or_default();
-    config.entrypoint = members.optional("Entrypoint", strings)?;
-    config.cmd = members.optional("Cmd", strings)?;
-    config.volumes = members.optional("Volumes", set)?.unwrap_or_default();
-    config.working_dir = members.optional("WorkingDir", text)?.unwrap_or_default();
-    config.labels = members.optional("Labels", map)?.unwrap_or_default();
-    config.stop_signal = members.optional("StopSignal", text)?;
-    config.args_escaped = members.optional("ArgsEscaped", boolean)?.unwrap_or(false);
-    config.shell = members.optional("Shell", strings)?;
-    config.on_build = members.optional("OnBuild", strings)?.unwrap_or_default();
-    config.healthcheck = members.optional("Healthcheck", healthcheck)?;
+    *config = Config {
+        user: members.or_empty("User", text)?,
+        exposed_ports: members.or_empty("ExposedPorts", set)?,
+        env: members.or_empty("Env", strings)?,
+        entrypoint: members.optional("Entrypoint", strings)?,
+        cmd: members.optional("Cmd", strings)?,
+        volumes: members.or_empty("Volumes", set)?,
+        working_dir: members.or_empty("WorkingDir", text)?,
+        labels: members.or_empty("Labels", map)?,
+        stop_signal: members.optional("StopSignal", text)?,
+        args_escaped: members.or_empty("ArgsEscaped", boolean)?,
+        shell: members.optional("Shell", strings)?,
+        on_build: members.or_empty("OnBuild", strings)?,
+        healthcheck: members.optional("Healthcheck", healthcheck)?,
+        ..std::mem::take(config)
+    };
     if let Some(bad) = config.env.iter().find(|variable| !variable.contains('=')) {
         return Err(members.problem("Env", format!("{bad:?} has no '='")));
     }
@@ -180,9 +178,9 @@ fn read_execution(execution: &Value, config: &mut Config) -> Result<(), Error> {
 fn read_history(entry: &Value) -> Result<History, Error> {
     let mut members = Members::of("config.history", entry)?;
     let history = History {
-        created_by: members.optional("created_by", text)?.unwrap_or_default(),
-        comment: members.optional("comment", text)?.unwrap_or_default(),
-        empty_layer: members.optional("empty_layer", boolean)?.unwrap_or(false),
+        created_by: members.or_empty("created_by", text)?,
+        comment: members.or_empty("comment", text)?,
+        empty_layer: members.or_empty("empty_layer", boolean)?,
     };
     members.take("created");
     members.take("author");
@@ -195,8 +193,7 @@ fn text(value: &Value) -> Option<String> {
 }
 
 fn healthcheck(value: &Value) -> Option<super::Healthcheck> {
-    let numbers =
-        super::HEALTHCHECK_NUMBERS.map(|name| value.get(name).and_then(Value::as_number).unwrap_or(0));
+    let numbers = super::HEALTHCHECK_NUMBERS.map(|name| value.number(name).unwrap_or(0));
     let test = match value.as_object().map(|_| value.get("Test"))? {
         None | Some(Value::Null) => Vec::new(),
         Some(test) => strings(test)?,
@@ -233,15 +230,12 @@ struct Members<'a> {
 
 impl<'a> Members<'a> {
     fn of(place: &'a str, value: &'a Value) -> Result<Members<'a>, Error> {
-        let members = value.as_object().ok_or_else(|| Error::Member {
-            place: place.to_owned(),
-            problem: "expected an object".to_owned(),
-        })?;
+        let members = value.as_object().ok_or_else(|| Error(format!("{place}: expected an object")))?;
         Ok(Members { place, left: members.iter().collect() })
     }
 
-    fn problem(&self, key: &str, problem: impl Into<String>) -> Error {
-        Error::Member { place: format!("{}.{key}", self.place), problem: problem.into() }
+    fn problem(&self, key: &str, problem: impl Display) -> Error {
+        Error(format!("{}.{key}: {problem}", self.place))
     }
 
     fn take(&mut self, key: &str) -> Option<&'a Value> {
@@ -250,22 +244,26 @@ impl<'a> Members<'a> {
     }
 
     /// The member `key` as `read` understands it; missing and `null` are the same.
-    fn optional<T>(&mut self, key: &str, read: impl Fn(&Value) -> Option<T>) -> Result<Option<T>, Error> {
+    fn optional<T>(&mut self, key: &str, read: impl Fn(&'a Value) -> Option<T>) -> Result<Option<T>, Error> {
         match self.take(key) {
             None | Some(Value::Null) => Ok(None),
             Some(value) => read(value).map(Some).ok_or_else(|| self.problem(key, "wrong type")),
         }
     }
 
-    fn required<T>(&mut self, key: &str, read: impl Fn(&Value) -> Option<T>) -> Result<T, Error> {
+    fn required<T>(&mut self, key: &str, read: impl Fn(&'a Value) -> Option<T>) -> Result<T, Error> {
         self.optional(key, read)?.ok_or_else(|| self.problem(key, "missing"))
     }
 
     /// A list that must be there but may be `null`: how Go writes an empty one.
-    fn nullable<T: Default>(&mut self, key: &str, read: impl Fn(&Value) -> Option<T>) -> Result<T, Error> {
+    fn nullable<T: Default>(&mut self, key: &str, read: impl Fn(&'a Value) -> Option<T>) -> Result<T, Error> {
         if !self.left.iter().any(|(name, _)| name == key) {
             return Err(self.problem(key, "missing"));
         }
+        self.or_empty(key, read)
+    }
+
+    fn or_empty<T: Default>(&mut self, key: &str, read: impl Fn(&'a Value) -> Option<T>) -> Result<T, Error> {
         Ok(self.optional(key, read)?.unwrap_or_default())
     }
 

@@ -1,10 +1,11 @@
 //! Writing config, manifest and index as BuildKit does.
 
-use crate::digest::Digest;
-use crate::index::{Descriptor, Index};
-use crate::json::Value;
+use std::collections::BTreeSet;
 
 use super::{CONFIG_TYPE, CREATED, Config, Date, History, Image, LAYER_TYPE, Layer, MANIFEST_TYPE};
+use crate::digest::Digest;
+use crate::index::Descriptor;
+use crate::json::Value;
 
 /// The two documents of an image, ready to be stored.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -27,18 +28,10 @@ pub fn assemble_on(config: &Config, layers: &[Layer], base: Option<&Image>, date
     let (inherited, lines) = base.map_or((0, 0), |base| (base.layers.len(), base.config.history.len()));
     let config_bytes = config_document(config, layers, lines, date).compact().into_bytes();
     let config_digest = Digest::of(&config_bytes);
-    let manifest = manifest_document(config_digest, config_bytes.len(), layers, inherited, date);
+    let manifest = manifest_document(&config_bytes, layers, inherited, date);
     let manifest_bytes = manifest.indented().into_bytes();
     let manifest_digest = Digest::of(&manifest_bytes);
     Assembled { config_bytes, config_digest, manifest_bytes, manifest_digest }
-}
-
-/// The `index.json` that BuildKit puts beside one image in an OCI layout.
-pub fn index(manifest_digest: Digest, manifest_size: u64, config: &Config) -> Vec<u8> {
-    let entry = Descriptor::new(MANIFEST_TYPE, manifest_digest, manifest_size)
-        .with_annotations(&[("org.opencontainers.image.created", CREATED)])
-        .with("platform", platform(config));
-    Index { manifests: vec![entry] }.into_json().compact().into_bytes()
 }
 
 /// The platform as an index names it.
@@ -46,29 +39,18 @@ pub(crate) fn platform(config: &Config) -> Value {
     Value::object([("architecture", config.architecture.as_str().into()), ("os", config.os.as_str().into())])
 }
 
-fn manifest_document(
-    config: Digest,
-    config_size: usize,
-    layers: &[Layer],
-    inherited: usize,
-    date: &Date,
-) -> Value {
+fn manifest_document(config: &[u8], layers: &[Layer], inherited: usize, date: &Date) -> Value {
+    let rewritten = [("buildkit/rewritten-timestamp", &*date.seconds.to_string())];
     let layers = layers.iter().enumerate().map(|(index, layer)| {
-        let mut descriptor = descriptor(LAYER_TYPE, layer.digest, layer.size);
-        let rewritten = Value::object([("buildkit/rewritten-timestamp", date.seconds.to_string().into())]);
-        descriptor.extend((index >= inherited).then_some(("annotations", rewritten)));
-        Value::object(descriptor)
+        let descriptor = Descriptor::new(LAYER_TYPE, layer.digest, layer.size);
+        if index < inherited { descriptor } else { descriptor.with_annotations(&rewritten) }.into()
     });
     Value::object([
         ("schemaVersion", 2.into()),
         ("mediaType", MANIFEST_TYPE.into()),
-        ("config", Value::object(descriptor(CONFIG_TYPE, config, config_size as u64))),
+        ("config", Descriptor::of(CONFIG_TYPE, config).into()),
         ("layers", list(layers.collect())),
     ])
-}
-
-fn descriptor(media_type: &str, digest: Digest, size: u64) -> Vec<(&'static str, Value)> {
-    vec![("mediaType", media_type.into()), ("digest", digest.to_string().into()), ("size", number(size))]
 }
 
 /// BuildKit says `null` where there are no layers.
@@ -76,88 +58,67 @@ fn list(items: Vec<Value>) -> Value {
     if items.is_empty() { Value::Null } else { Value::Array(items) }
 }
 
-fn number(size: u64) -> Value {
-    Value::Number(i64::try_from(size).expect("no file is longer than 2^63 bytes"))
-}
-
 /// The members stand in the order of the fields in BuildKit's Go structs, because the digest depends on it.
 fn config_document(config: &Config, layers: &[Layer], inherited: usize, date: &Date) -> Value {
     let created = |line: usize| if line < inherited { CREATED } else { &date.text };
     let lines = config.history.iter().enumerate().map(|(line, entry)| history(entry, created(line)));
     let diff_ids = list(layers.iter().map(|layer| layer.digest.to_string().into()).collect());
-    let mut members = vec![("architecture", config.architecture.as_str().into())];
-    if !config.author.is_empty() {
-        members.push(("author", config.author.as_str().into()));
-    }
-    members.extend([
-        ("config", execution(config)),
-        ("created", created(config.history.len().saturating_sub(1)).into()),
-        ("history", Value::Array(lines.collect())),
-        ("os", config.os.as_str().into()),
-        ("rootfs", Value::object([("type", "layers".into()), ("diff_ids", diff_ids)])),
-    ]);
-    Value::object(members)
+    present([
+        ("architecture", Some(config.architecture.as_str().into())),
+        ("author", text(&config.author)),
+        ("config", Some(execution(config))),
+        ("created", text(created(config.history.len().saturating_sub(1)))),
+        ("history", Some(Value::Array(lines.collect()))),
+        ("os", Some(config.os.as_str().into())),
+        ("rootfs", Some(Value::object([("type", "layers".into()), ("diff_ids", diff_ids)]))),
+    ])
 }
 
-/// The inner `config` object. What is empty is left out, as Go's `omitempty` does.
+/// The inner `config` object.
 fn execution(config: &Config) -> Value {
-    let mut members: Vec<(&str, Value)> = Vec::new();
-    if !config.user.is_empty() {
-        members.push(("User", config.user.as_str().into()));
-    }
-    if !config.exposed_ports.is_empty() {
-        members.push(("ExposedPorts", set(&config.exposed_ports)));
-    }
-    push_list(&mut members, "Env", Some(&config.env));
-    push_list(&mut members, "Entrypoint", config.entrypoint.as_ref());
-    push_list(&mut members, "Cmd", config.cmd.as_ref());
-    if !config.volumes.is_empty() {
-        members.push(("Volumes", set(&config.volumes)));
-    }
-    let working_dir = if config.working_dir.is_empty() { "/" } else { &config.working_dir };
-    members.push(("WorkingDir", working_dir.into()));
-    if !config.labels.is_empty() {
-        let labels = config.labels.iter().map(|(name, text)| (name, text.as_str().into()));
-        members.push(("Labels", Value::object(labels)));
-    }
-    if let Some(signal) = &config.stop_signal {
-        members.push(("StopSignal", signal.as_str().into()));
-    }
-    if config.args_escaped {
-        members.push(("ArgsEscaped", true.into()));
-    }
-    if let Some(check) = &config.healthcheck {
-        let numbers =
-            super::HEALTHCHECK_NUMBERS.into_iter().zip(check.numbers).filter(|(_, number)| *number != 0);
-        let mut fields = vec![("Test", Value::strings(&check.test))];
-        fields.extend(numbers.map(|(name, number)| (name, Value::Number(number))));
-        members.push(("Healthcheck", Value::object(fields)));
-    }
-    push_list(&mut members, "OnBuild", Some(&config.on_build));
-    push_list(&mut members, "Shell", config.shell.as_ref());
-    Value::object(members)
+    let strings = |items: &[String]| (!items.is_empty()).then(|| Value::strings(items));
+    let object = |members: Vec<(&String, Value)>| (!members.is_empty()).then(|| Value::object(members));
+    let set = |names: &BTreeSet<String>| {
+        object(names.iter().map(|name| (name, Value::Object(Vec::new()))).collect())
+    };
+    present([
+        ("User", text(&config.user)),
+        ("ExposedPorts", set(&config.exposed_ports)),
+        ("Env", strings(&config.env)),
+        ("Entrypoint", config.entrypoint.as_deref().and_then(strings)),
+        ("Cmd", config.cmd.as_deref().and_then(strings)),
+        ("Volumes", set(&config.volumes)),
+        ("WorkingDir", text(&config.working_dir).or(text("/"))),
+        ("Labels", object(config.labels.iter().map(|(name, text)| (name, text.as_str().into())).collect())),
+        ("StopSignal", config.stop_signal.clone().map(Value::String)),
+        ("ArgsEscaped", config.args_escaped.then_some(true.into())),
+        ("Healthcheck", config.healthcheck.as_ref().map(healthcheck)),
+        ("OnBuild", strings(&config.on_build)),
+        ("Shell", config.shell.as_deref().and_then(strings)),
+    ])
 }
 
-fn push_list(members: &mut Vec<(&str, Value)>, name: &'static str, list: Option<&Vec<String>>) {
-    if let Some(items) = list.filter(|items| !items.is_empty()) {
-        members.push((name, Value::strings(items)));
-    }
-}
-
-fn set(names: &std::collections::BTreeSet<String>) -> Value {
-    Value::object(names.iter().map(|name| (name, Value::Object(Vec::new()))))
+fn healthcheck(check: &super::Healthcheck) -> Value {
+    let numbers =
+        super::HEALTHCHECK_NUMBERS.into_iter().zip(check.numbers).filter(|(_, number)| *number != 0);
+    let numbers = numbers.map(|(name, number)| (name, number.into()));
+    Value::object([("Test", Value::strings(&check.test))].into_iter().chain(numbers))
 }
 
 fn history(entry: &History, created: &str) -> Value {
-    let mut members = vec![("created", created.into())];
-    if !entry.created_by.is_empty() {
-        members.push(("created_by", entry.created_by.as_str().into()));
-    }
-    if !entry.comment.is_empty() {
-        members.push(("comment", entry.comment.as_str().into()));
-    }
-    if entry.empty_layer {
-        members.push(("empty_layer", true.into()));
-    }
-    Value::object(members)
+    present([
+        ("created", text(created)),
+        ("created_by", text(&entry.created_by)),
+        ("comment", text(&entry.comment)),
+        ("empty_layer", entry.empty_layer.then_some(true.into())),
+    ])
+}
+
+/// An object of the members that have a value, as with Go's `omitempty`.
+fn present<const N: usize>(members: [(&str, Option<Value>); N]) -> Value {
+    Value::object(members.into_iter().filter_map(|(name, value)| Some((name, value?))))
+}
+
+fn text(text: &str) -> Option<Value> {
+    (!text.is_empty()).then(|| text.into())
 }

@@ -21,15 +21,25 @@ use crate::store::Store;
 /// Copies the image with this manifest from the layout `dir` into the store, unless the
 /// store has it; what the store has already is hashed again.
 pub fn import(store: &Store, dir: &Path, manifest: &Digest) -> Result<Image, Error> {
+    import_with(store, manifest, |digest, limit| blob(store, dir, digest, limit))
+}
+
+/// The same from anywhere: `bring` puts one blob, of at most so many bytes, into the store.
+pub fn import_with<E: From<Error>>(
+    store: &Store,
+    manifest: &Digest,
+    mut bring: impl FnMut(&Digest, u64) -> Result<(), E>,
+) -> Result<Image, E> {
     let limit = image::MAX_DOCUMENT as u64;
-    let at = |source| Error::Image { name: manifest.to_string(), source };
-    blob(store, dir, manifest, limit)?;
-    let document = store.read_blob_small(manifest, limit)?;
-    let config = image::config_of(&document).map_err(at)?;
-    blob(store, dir, &config, limit)?;
-    let image = image::read(&document, &store.read_blob_small(&config, limit)?).map_err(at)?;
+    bring(manifest, limit)?;
+    let document = store.read_blob_small(manifest, limit).map_err(Error::Store)?;
+    bring(
+        &image::config_of(&document).map_err(|source| Error::Image { name: manifest.to_string(), source })?,
+        limit,
+    )?;
+    let image = super::image(store, manifest)?;
     for layer in &image.layers {
-        blob(store, dir, &layer.digest, layer.size)?;
+        bring(&layer.digest, layer.size)?;
     }
     Ok(image)
 }

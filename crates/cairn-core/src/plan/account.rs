@@ -6,7 +6,7 @@ impl Account {
     /// Who runs a program: `USER`, or root if there was none.
     ///
     /// The error says what would be right.
-    pub(super) fn for_process(text: &str) -> Result<Self, &'static str> {
+    pub fn for_process(text: &str) -> Result<Self, &'static str> {
         if text.is_empty() {
             return Ok(Self::ROOT);
         }
@@ -98,31 +98,17 @@ fn clauses(text: &str, changes: &mut Vec<ModeChange>) -> Option<()> {
 }
 
 fn change(who: u8, operator: char, permissions: &str) -> Option<ModeChange> {
-    let mut change = ModeChange {
+    let copy_from = permissions.parse().ok().filter(|class| "ugo".contains(*class));
+    let has = |letter| permissions.contains(letter);
+    (copy_from.is_some() || permissions.chars().all(|c| "rwxXst".contains(c))).then_some(ModeChange {
         who,
         operator,
-        bits: 0,
-        execute_if_any: false,
-        set_id: false,
-        sticky: false,
-        copy_from: None,
-    };
-    if let "u" | "g" | "o" = permissions {
-        change.copy_from = permissions.chars().next();
-        return Some(change);
-    }
-    for c in permissions.chars() {
-        match c {
-            'r' => change.bits |= 4,
-            'w' => change.bits |= 2,
-            'x' => change.bits |= 1,
-            'X' => change.execute_if_any = true,
-            's' => change.set_id = true,
-            't' => change.sticky = true,
-            _ => return None,
-        }
-    }
-    Some(change)
+        bits: 4 * u8::from(has('r')) + 2 * u8::from(has('w')) + u8::from(has('x')),
+        execute_if_any: has('X'),
+        set_id: has('s'),
+        sticky: has('t'),
+        copy_from,
+    })
 }
 
 impl ModeChange {

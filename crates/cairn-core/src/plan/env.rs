@@ -1,6 +1,6 @@
 //! Variables in the order BuildKit hands them to a program, and what a word becomes.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use super::{DEBIAN_MIRROR, Undefined};
@@ -39,17 +39,11 @@ impl Env {
 }
 
 /// Names with something each; a name set again keeps its place.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Listed<T> {
     entries: Vec<(String, T)>,
     /// Where each name stands first.
     places: HashMap<String, usize>,
-}
-
-impl<T> Default for Listed<T> {
-    fn default() -> Self {
-        Self { entries: Vec::new(), places: HashMap::new() }
-    }
 }
 
 impl<T> Listed<T> {
@@ -116,36 +110,32 @@ impl<'a> Expander<'a> {
         get: &dyn Fn(&str) -> Option<&'v str>,
         mirror: Mirror,
     ) -> Result<String, Error> {
-        let rules = Rules::word(self.recipe.escape);
-        self.run(word, get, mirror, |lookup| expand::expand(&word.text, rules, &self.meter, lookup))
+        self.run(word, Rules::word(self.recipe.escape), get, mirror, expand::expand)
     }
 
     /// The body of a here-document.
     pub fn heredoc(&self, body: &Word, env: &Env, mirror: Mirror) -> Result<String, Error> {
-        let rules = Rules::heredoc();
-        let get = |name: &str| env.get(name);
-        self.run(body, &get, mirror, |lookup| expand::expand(&body.text, rules, &self.meter, lookup))
+        self.run(body, Rules::heredoc(), &|name| env.get(name), mirror, expand::expand)
     }
 
     /// A word that may become several, or none.
     pub fn split(&self, word: &Word, env: &Env, mirror: Mirror) -> Result<Vec<String>, Error> {
-        let rules = Rules::word(self.recipe.escape);
-        let get = |name: &str| env.get(name);
-        self.run(word, &get, mirror, |lookup| expand::expand_split(&word.text, rules, &self.meter, lookup))
+        self.run(word, Rules::word(self.recipe.escape), &|name| env.get(name), mirror, expand::expand_split)
     }
 
     fn run<'v, T>(
         &self,
         word: &Word,
+        rules: Rules,
         get: &dyn Fn(&str) -> Option<&'v str>,
         mirror: Mirror,
-        expand: impl FnOnce(&mut dyn FnMut(&str) -> Option<String>) -> Result<T, expand::Problem>,
+        expand: fn(&str, Rules, &Meter, &mut expand::Lookup<'_>) -> Result<T, expand::Problem>,
     ) -> Result<T, Error> {
-        let leaked = Cell::new(false);
+        let mut leaked = false;
         let mut unset = Vec::new();
         let mut lookup = |name: &str| {
             if name == DEBIAN_MIRROR && mirror != Mirror::Unknown {
-                leaked.set(mirror == Mirror::Forbidden);
+                leaked = mirror == Mirror::Forbidden;
                 return Some(format!("${{{DEBIAN_MIRROR}}}"));
             }
             let value = get(name).map(str::to_owned);
@@ -154,12 +144,12 @@ impl<'a> Expander<'a> {
             }
             value
         };
-        let expanded = expand(&mut lookup).map_err(|problem| {
+        let expanded = expand(&word.text, rules, &self.meter, &mut lookup).map_err(|problem| {
             let span = word.locate_range(problem.range);
             self.recipe.error(span, problem.message, problem.expected)
         })?;
         self.note(word, unset);
-        if leaked.get() {
+        if leaked {
             let message = format!("${DEBIAN_MIRROR} would bring the name of a mirror into the build");
             return Err(self.recipe.error(
                 word.span(),

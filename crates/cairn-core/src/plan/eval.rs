@@ -85,7 +85,6 @@ pub struct Needs {
 
 /// A file from the network.
 #[derive(Clone, Debug, PartialEq)]
-#[allow(missing_docs, reason = "the names say it")]
 pub struct Source {
     pub url: SourceUrl,
     pub span: Span,
@@ -211,6 +210,9 @@ fn build_arg<'a>(recipe: &Recipe, args: &'a BTreeMap<String, String>, name: &str
     }
 }
 
+/// What an instruction does to the files, and its line in the history.
+type Effect = (Option<Op>, String);
+
 pub(super) struct Planner<'a> {
     pub recipe: &'a Recipe,
     pub expander: Expander<'a>,
@@ -224,6 +226,34 @@ pub(super) struct Planner<'a> {
 }
 
 impl Planner<'_> {
+    pub fn refuse<T>(
+        &self,
+        span: Span,
+        message: impl Into<String>,
+        expected: impl Into<String>,
+    ) -> Result<T, Error> {
+        Err(Error::new(&self.recipe.path, &self.recipe.text, span, message, expected))
+    }
+
+    /// Reads `text`, which `word` has become. The error of `read` says what would be right.
+    pub fn read<T>(
+        &self,
+        word: &Word,
+        text: &str,
+        complaint: &str,
+        read: impl Fn(&str) -> Result<T, &'static str>,
+    ) -> Result<T, Error> {
+        read(text).or_else(|expected| self.refuse(word.span(), format!("{text:?} {complaint}"), expected))
+    }
+
+    /// A word that names a directory.
+    fn directory(&self, state: &State, word: &Word) -> Result<String, Error> {
+        let path = self.word(state, word)?;
+        if path.is_empty() {
+            return self.refuse(word.span(), format!("{} is empty here", word.text), "a directory");
+        }
+        Ok(path)
+    }
     /// A word that must not name a mirror.
     pub fn word(&self, state: &State, word: &Word) -> Result<String, Error> {
         self.expander.word(word, &state.env, state.mirror_rule())
@@ -240,7 +270,7 @@ impl Planner<'_> {
             return Ok(());
         }
         let message = "the variables and labels of all stages grow too large";
-        Err(self.recipe.error(span, message, "at most 64 MiB in one file"))
+        self.refuse(span, message, "at most 64 MiB in one file")
     }
 
     /// The whole history of the last stage, oldest first.
@@ -277,11 +307,7 @@ impl Planner<'_> {
                 })?;
                 if !config.on_build.is_empty() {
                     let message = format!("image {image} has ONBUILD lines, which cairn does not run");
-                    return Err(self.recipe.error(
-                        span,
-                        message,
-                        "another base, or COPY --from for its files",
-                    ));
+                    return self.refuse(span, message, "another base, or COPY --from for its files");
                 }
                 let is_cross = self.recipe.is_application
                     && self.recipe.stages[index].is_for_builder()
@@ -315,75 +341,72 @@ impl Planner<'_> {
         Ok((state, steps))
     }
 
+    /// Applies one line to `state`, and notes it in the history. Returns what it does to the files.
     fn instruction(&self, index: usize, state: &mut State, line: &Instruction) -> Result<Option<Op>, Error> {
-        let (op, history) = match &line.kind {
+        let (op, created_by) = match &line.kind {
             Kind::Run(run) => run::run(self, state, index, line, run)?,
             Kind::Copy(copy) => files::copy(self, state, index, copy)?,
-            Kind::Add(add) => {
-                let (op, history) = files::add(self, state, add)?;
-                if matches!(&op, Op::Fetch(fetch) if matches!(fetch.source, SourceUrl::Registry { .. })) {
-                    state.from_registry = Some(line.span);
-                }
-                (op, history)
+            Kind::Add(add) => files::add(self, state, add)?,
+            Kind::Workdir(word) => self.workdir(state, word)?,
+            Kind::Arg(args) => (None, self.arg(state, args, line.span)?),
+            Kind::Env(pairs) => (None, self.env(state, pairs)?),
+            Kind::Label(pairs) => (None, self.label(state, pairs)?),
+            Kind::User(word) => {
+                state.config.user = self.word(state, word)?;
+                self.read(word, &state.config.user, "is not a user", super::Account::for_process)?;
+                (None, format!("USER {}", state.config.user))
             }
-            Kind::Workdir(word) => return self.workdir(state, word),
-            Kind::Arg(args) => return self.arg(state, args, line.span).map(|()| None),
-            Kind::Env(pairs) => return self.env(state, pairs).map(|()| None),
-            Kind::Label(pairs) => return self.label(state, pairs).map(|()| None),
-            Kind::User(word) => return self.user(state, word).map(|()| None),
-            Kind::Expose(words) => return self.expose(state, words).map(|()| None),
-            Kind::Volume(words) => return self.volume(state, words).map(|()| None),
-            Kind::StopSignal(word) => return self.stop_signal(state, word).map(|()| None),
+            Kind::Expose(words) => (None, self.expose(state, words)?),
+            Kind::Volume(words) => {
+                let paths =
+                    words.iter().map(|word| self.directory(state, word)).collect::<Result<Vec<_>, _>>()?;
+                state.config.volumes.extend(paths.clone());
+                (None, format!("VOLUME {}", plain_list(&paths)))
+            }
+            Kind::StopSignal(word) => (None, self.stop_signal(state, word)?),
             Kind::Shell(shell) => {
                 state.config.shell = Some(shell.clone());
-                state.commit(format!("SHELL {}", plain_list(shell)), true);
-                return Ok(None);
+                (None, format!("SHELL {}", plain_list(shell)))
             }
             Kind::Healthcheck(check) => {
-                state.commit(format!("HEALTHCHECK {}", super::quote::healthcheck(check)), true);
                 state.config.healthcheck = Some(check.clone());
-                return Ok(None);
+                (None, format!("HEALTHCHECK {}", super::quote::healthcheck(check)))
             }
             Kind::Maintainer(author) => {
-                state.commit(format!("MAINTAINER {author}"), true);
                 state.config.author.clone_from(author);
-                return Ok(None);
+                (None, format!("MAINTAINER {author}"))
             }
-            Kind::Cmd(command) => {
-                cmd(state, command);
-                return Ok(None);
-            }
-            Kind::Entrypoint(command) => {
-                entrypoint(state, command);
-                return Ok(None);
-            }
+            Kind::Cmd(command) => (None, cmd(state, command)),
+            Kind::Entrypoint(command) => (None, entrypoint(state, command)),
         };
-        state.commit(history, false);
-        Ok(Some(op))
+        if let Some(Op::Fetch(Fetch { source: SourceUrl::Registry { .. }, .. })) = op {
+            state.from_registry = Some(line.span);
+        }
+        state.history.push(History {
+            created_by,
+            comment: super::state::COMMENT.to_owned(),
+            empty_layer: op.is_none(),
+        });
+        Ok(op)
     }
 
-    fn workdir(&self, state: &mut State, word: &Word) -> Result<Option<Op>, Error> {
-        let path = self.word(state, word)?;
-        if path.is_empty() {
-            let message = format!("{} is empty here", word.text);
-            return Err(self.recipe.error(word.span(), message, "a directory"));
-        }
+    fn workdir(&self, state: &mut State, word: &Word) -> Result<Effect, Error> {
+        let path = self.directory(state, word)?;
         // BuildKit keeps one `/` at the end, in the configuration and in the history.
         let shortest = path::absolute(&path);
         let is_shortest = path == shortest || shortest != "/" && path == format!("{shortest}/");
         if path.starts_with('/') && !is_shortest {
             let message = format!("{path:?} is not the shortest way to write this directory");
             let expected = format!("{shortest}: engines record other spellings differently");
-            return Err(self.recipe.error(word.span(), message, expected));
+            return self.refuse(word.span(), message, expected);
         }
         let absolute = path::join(state.cwd(), &path);
         let op = files::mkdir(self, state, &absolute, word)?;
         state.config.working_dir = if path.starts_with('/') { path } else { absolute };
-        state.commit(format!("WORKDIR {}", state.config.working_dir), op.is_none());
-        Ok(op)
+        Ok((op, format!("WORKDIR {}", state.config.working_dir)))
     }
 
-    fn arg(&self, state: &mut State, args: &[Arg], span: Span) -> Result<(), Error> {
+    fn arg(&self, state: &mut State, args: &[Arg], span: Span) -> Result<String, Error> {
         let mut shown = Vec::new();
         // Older engines expand a whole line with the values from before it, newer ones
         // one argument after the other.
@@ -401,7 +424,7 @@ impl Planner<'_> {
                     |name: &str| before.get(name).map_or_else(|| state.env.get(name), |old| old.as_deref());
                 if !before.is_empty() && self.expander.word_from(word, &old, state.mirror_rule())? != value {
                     let message = "an argument that refers to another on the same line";
-                    return Err(self.recipe.error(word.span(), message, "an ARG line for each"));
+                    return self.refuse(word.span(), message, "an ARG line for each");
                 }
                 Ok(value)
             });
@@ -423,8 +446,7 @@ impl Planner<'_> {
             }
             state.args.set(&arg.name, value);
         }
-        state.commit(format!("ARG {}", shown.join(" ")), true);
-        Ok(())
+        Ok(format!("ARG {}", shown.join(" ")))
     }
 
     /// A global argument as a stage sees it. Scripts compare these with the target's to choose a compiler.
@@ -441,7 +463,7 @@ impl Planner<'_> {
         let value = self.word(state, word)?;
         if value.len() > MAX_VALUE {
             let message = format!("a variable with a value of {} bytes", value.len());
-            return Err(self.recipe.error(word.span(), message, "at most 1 MiB"));
+            return self.refuse(word.span(), message, "at most 1 MiB");
         }
         Ok(value)
     }
@@ -452,90 +474,58 @@ impl Planner<'_> {
             let key = self.word(state, &pair.key)?;
             if key.is_empty() {
                 let message = format!("the name {} is empty here", pair.key.text);
-                return Err(self.recipe.error(pair.key.span(), message, "KEY=VALUE"));
+                return self.refuse(pair.key.span(), message, "KEY=VALUE");
             }
             Ok((key, self.variable(state, &pair.value)?))
         };
         pairs.iter().map(expand).collect()
     }
 
-    fn env(&self, state: &mut State, pairs: &[Pair]) -> Result<(), Error> {
+    fn env(&self, state: &mut State, pairs: &[Pair]) -> Result<String, Error> {
         let mut shown = "ENV".to_owned();
         for ((name, value), pair) in self.pairs(state, pairs)?.into_iter().zip(pairs) {
             if name.contains('=') {
                 let message = "the name of a variable contains =";
-                return Err(self.recipe.error(pair.key.span(), message, "NAME=VALUE"));
+                return self.refuse(pair.key.span(), message, "NAME=VALUE");
             }
             let entry = format!("{name}={value}");
             shown += &format!(" {entry}");
             state.env.set(&name, &value);
             state.variables.set(&name, entry);
         }
-        state.commit(shown, true);
-        Ok(())
+        Ok(shown)
     }
 
-    fn label(&self, state: &mut State, pairs: &[Pair]) -> Result<(), Error> {
+    fn label(&self, state: &mut State, pairs: &[Pair]) -> Result<String, Error> {
         let mut shown = "LABEL".to_owned();
         for (key, value) in self.pairs(state, pairs)? {
             shown += &format!(" {key}={value}");
             state.config.labels.insert(key, value);
         }
-        state.commit(shown, true);
-        Ok(())
+        Ok(shown)
     }
 
-    fn user(&self, state: &mut State, word: &Word) -> Result<(), Error> {
-        let user = self.word(state, word)?;
-        if let Err(expected) = super::Account::for_process(&user) {
-            let message = format!("{user:?} is not a user");
-            return Err(self.recipe.error(word.span(), message, expected));
-        }
-        state.commit(format!("USER {user}"), true);
-        state.config.user = user;
-        Ok(())
-    }
-
-    fn expose(&self, state: &mut State, words: &[Word]) -> Result<(), Error> {
+    fn expose(&self, state: &mut State, words: &[Word]) -> Result<String, Error> {
         let mut found = Vec::new();
         for word in words {
             for text in self.expander.split(word, &state.env, state.mirror_rule())? {
-                let ports = ports::parse(&text).map_err(|expected| {
-                    self.recipe.error(word.span(), format!("{text:?} is not a port"), expected)
-                })?;
+                let ports = self.read(word, &text, "is not a port", ports::parse)?;
                 self.spend(word.span(), 100 * ports.len())?;
                 found.extend(ports);
             }
         }
-        state.commit(format!("EXPOSE {}", go_set(&found)), true);
+        let shown = format!("EXPOSE {}", go_set(&found));
         state.config.exposed_ports.extend(found);
-        Ok(())
+        Ok(shown)
     }
 
-    fn volume(&self, state: &mut State, words: &[Word]) -> Result<(), Error> {
-        let mut paths = Vec::new();
-        for word in words {
-            let path = self.word(state, word)?;
-            if path.is_empty() {
-                let message = format!("{} is empty here", word.text);
-                return Err(self.recipe.error(word.span(), message, "a directory"));
-            }
-            paths.push(path);
-        }
-        state.commit(format!("VOLUME {}", plain_list(&paths)), true);
-        state.config.volumes.extend(paths);
-        Ok(())
-    }
-
-    fn stop_signal(&self, state: &mut State, word: &Word) -> Result<(), Error> {
+    fn stop_signal(&self, state: &mut State, word: &Word) -> Result<String, Error> {
         let signal = self.word(state, word)?;
         if !signal::is_signal(&signal) {
             let message = format!("{signal:?} is not a signal");
-            return Err(self.recipe.error(word.span(), message, "a name such as SIGTERM, or a number"));
+            return self.refuse(word.span(), message, "a name such as SIGTERM, or a number");
         }
-        state.commit(format!("STOPSIGNAL {signal}"), true);
-        state.config.stop_signal = Some(signal);
-        Ok(())
+        Ok(format!("STOPSIGNAL {}", state.config.stop_signal.insert(signal)))
     }
 
     /// `ARG DEBIAN_MIRROR` in the image would put somebody's mirror into its history.
@@ -547,11 +537,7 @@ impl Planner<'_> {
             (None, None) => return Ok(()),
         };
         let expected = format!("{line} in another stage, whose files are copied into this one");
-        Err(self.recipe.error(
-            span,
-            "download in an earlier stage, or the image would record your mirror",
-            expected,
-        ))
+        self.refuse(span, "download in an earlier stage, or the image would record your mirror", expected)
     }
 }
 
@@ -562,20 +548,20 @@ fn command(state: &State, command: &Command) -> Vec<String> {
     }
 }
 
-fn cmd(state: &mut State, line: &Command) {
+fn cmd(state: &mut State, line: &Command) -> String {
     let argv = command(state, line);
-    state.commit(format!("CMD {}", quoted_list(&argv)), true);
-    state.config.cmd = Some(argv).filter(|argv| !argv.is_empty());
+    state.config.cmd = (!argv.is_empty()).then(|| argv.clone());
     state.config.args_escaped = true;
     state.cmd_set = true;
+    format!("CMD {}", quoted_list(&argv))
 }
 
 /// A new entry point makes an inherited `CMD` meaningless.
-fn entrypoint(state: &mut State, line: &Command) {
+fn entrypoint(state: &mut State, line: &Command) -> String {
     let argv = command(state, line);
-    state.commit(format!("ENTRYPOINT {}", quoted_list(&argv)), true);
-    state.config.entrypoint = Some(argv).filter(|argv| !argv.is_empty());
+    state.config.entrypoint = (!argv.is_empty()).then(|| argv.clone());
     if !state.cmd_set {
         state.config.cmd = None;
     }
+    format!("ENTRYPOINT {}", quoted_list(&argv))
 }

@@ -6,10 +6,10 @@ use crate::containerfile::Span;
 use crate::image::{Config, History};
 
 /// What BuildKit writes beside every line of history.
-const COMMENT: &str = "buildkit.dockerfile.v0";
+pub(super) const COMMENT: &str = "buildkit.dockerfile.v0";
 
 /// What is known at a line of a stage.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct State {
     /// Without variables and history, which are kept beside it.
     pub config: Config,
@@ -42,20 +42,7 @@ impl State {
             variables.push(env::split(&entry).0, entry.clone());
         }
         let history = std::mem::take(&mut config.history);
-        let (env, args) = (Env::default(), Listed::default());
-        Self {
-            config,
-            variables,
-            env,
-            args,
-            mirror: None,
-            registries: Vec::new(),
-            from_registry: None,
-            cmd_set: false,
-            history,
-            base: None,
-            is_cross: false,
-        }
+        Self { config, variables, history, ..Self::default() }
     }
 
     /// The first state of a stage on this one, which is at `place` in the plan.
@@ -112,10 +99,5 @@ impl State {
 
     pub fn mirror_rule(&self) -> Mirror {
         if self.mirror.is_some() { Mirror::Forbidden } else { Mirror::Unknown }
-    }
-
-    pub fn commit(&mut self, created_by: String, empty_layer: bool) {
-        let comment = COMMENT.to_owned();
-        self.history.push(History { created_by, comment, empty_layer });
     }
 }

@@ -5,11 +5,12 @@ use std::io::{self, Read, Seek, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use crate::digest::{self, Digest};
-
 use super::hashing::HashingWriter;
 use super::unchecked::Kind;
 use super::{Error, Result, Store, at};
+use crate::digest::{self, Digest};
+use crate::disk::if_present;
+use crate::image::Layer;
 
 impl Store {
     /// Starts a new blob.
@@ -31,7 +32,7 @@ impl Store {
 
     /// Where the blob `digest` is or would be. What is read there is unverified.
     pub fn blob_path(&self, digest: &Digest) -> PathBuf {
-        self.home.join("blobs/sha256").join(digest.hex())
+        self.blobs().join(digest.hex())
     }
 
     /// Where the source `digest` is or would be. What is read there is unverified.
@@ -99,16 +100,14 @@ pub struct BlobWriter<'a> {
     dir: &'static str,
     path: PathBuf,
     file: HashingWriter<File>,
-    committed: bool,
 }
 
 impl<'a> BlobWriter<'a> {
     fn new(store: &'a Store, dir: &'static str) -> Result<BlobWriter<'a>> {
         let path = store.temporary()?;
-        let mut options = File::options();
-        let file = options.write(true).create_new(true).mode(0o644).open(&path);
+        let file = File::options().write(true).create_new(true).mode(0o644).open(&path);
         let file = HashingWriter::new(file.map_err(at("write", &path))?);
-        Ok(BlobWriter { store, dir, path, file, committed: false })
+        Ok(BlobWriter { store, dir, path, file })
     }
 
     /// Puts the file in its place and returns its digest and length. If it is not
@@ -121,8 +120,13 @@ impl<'a> BlobWriter<'a> {
         self.store.dirty.set()?;
         let place = self.store.home.join(self.dir).join(got.hex());
         fs::rename(&self.path, &place).map_err(at("write", &place))?;
-        self.committed = true;
         Ok((got, size))
+    }
+
+    /// Writes all of `content`, and commits it.
+    pub fn fill(mut self, mut content: impl Read, expected: Option<Digest>) -> io::Result<Layer> {
+        io::copy(&mut content, &mut self)?;
+        self.commit(expected).map(|(digest, size)| Layer { digest, size }).map_err(io::Error::other)
     }
 }
 
@@ -139,23 +143,18 @@ impl Write for BlobWriter<'_> {
 
 impl Drop for BlobWriter<'_> {
     fn drop(&mut self) {
-        if !self.committed {
-            // After a failure, the next command removes it.
-            let _ = fs::remove_file(&self.path);
-        }
+        // After a commit there is no such file, and after a failure the next command removes it.
+        let _ = fs::remove_file(&self.path);
     }
 }
 
 fn open(path: &Path, digest: &Digest) -> Result<File> {
-    File::open(path).map_err(|source| match source.kind() {
-        io::ErrorKind::NotFound => Error::Missing { digest: *digest },
-        _ => Error::Io { action: "open", path: path.to_owned(), source },
-    })
+    if_present(File::open(path)).map_err(at("open", path))?.ok_or(Error::Missing { digest: *digest })
 }
 
 fn open_verified(path: &Path, digest: &Digest) -> Result<File> {
     let mut file = open(path, digest)?;
-    let (got, _) = digest::copy(&file, io::sink()).map_err(at("read", path))?;
+    let got = digest::read(&file).map_err(at("read", path))?;
     if got != *digest {
         return Err(Error::Damaged { path: path.to_owned(), got });
     }

@@ -16,8 +16,11 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
+use super::list;
 use super::{Guard, Lock, Result, Store, TempDir, at, lock};
 use crate::digest::Digest;
+use crate::disk::file_name;
+use crate::text::lossy;
 
 const GATE: &str = "claims";
 const BEGUN: &str = "begun-";
@@ -74,11 +77,9 @@ impl Store {
     pub fn removal(&self) -> Result<Removal<'_>> {
         let (bin, _gate) = (self.tmp_dir()?, self.lock(GATE, Lock::Exclusive)?);
         let (dir, mut claimed) = (self.home.join("claims"), BTreeSet::new());
-        for entry in
-            fs::create_dir_all(&dir).and_then(|()| fs::read_dir(&dir)).map_err(at("list", &dir))?.flatten()
-        {
-            let path = entry.path();
-            if entry.file_name().to_string_lossy().starts_with(BEGUN) || lock::is_held(&path) {
+        fs::create_dir_all(&dir).map_err(at("make", &dir))?;
+        for path in list(&dir)? {
+            if file_name(&path).starts_with(BEGUN) || lock::is_held(&path) {
                 claimed.extend(read(&path)?);
             } else {
                 // Its owner may have removed it just now.
@@ -91,11 +92,7 @@ impl Store {
 
 /// The digests in a file of claims.
 pub(super) fn read(path: &Path) -> Result<Vec<Digest>> {
-    match fs::read(path) {
-        Ok(text) => Ok(String::from_utf8_lossy(&text).lines().flat_map(Digest::from_hex).collect()),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Vec::new()),
-        Err(error) => Err(at("read", path)(error)),
-    }
+    Ok(lossy(&super::read(path)?.unwrap_or_default()).lines().flat_map(Digest::from_hex).collect())
 }
 
 fn open(path: &Path) -> Result<File> {
@@ -185,7 +182,7 @@ mod tests {
         assert!(!remove(&store, &id) && store.has_tree(&id));
         drop(claim);
         assert!(remove(&store, &id) && !store.has_tree(&id));
-        assert_eq!(store.verify().expect("readable"), []);
+        assert_eq!(store.examine().expect("readable").problems, []);
         assert_eq!(fs::read_dir(store.home().join("tmp")).expect("readable").count(), 0);
         super::super::remove_all(store.home()).expect("it is ours");
     }

@@ -12,6 +12,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 use super::{Lock, Result, at, lock, unchecked};
+use super::{list, remove};
+use crate::disk::file_name;
 
 /// This process's marker. Syncs when it is dropped.
 #[derive(Debug)]
@@ -38,9 +40,9 @@ impl Marker {
     pub(super) fn set(&self) -> Result<()> {
         let mut present = self.present.lock().expect("no thread panics while holding it");
         if !*present {
-            let file = File::create(&self.path).map_err(at("write", &self.path))?;
-            file.sync_all().map_err(at("sync", &self.path))?;
-            sync_dir(&self.home.join("dirty"))?;
+            File::create(&self.path).and_then(|file| file.sync_all()).map_err(at("write", &self.path))?;
+            let dir = self.home.join("dirty");
+            File::open(&dir).and_then(|dir| dir.sync_all()).map_err(at("sync", &dir))?;
             *present = true;
         }
         Ok(())
@@ -52,7 +54,7 @@ impl Marker {
         let mut present = self.present.lock().expect("no thread panics while holding it");
         if *present {
             sync_all(&self.home)?;
-            fs::remove_file(&self.path).map_err(at("remove", &self.path))?;
+            remove(&self.path)?;
             *present = false;
         }
         Ok(())
@@ -65,7 +67,7 @@ impl Marker {
             return self.sync();
         }
         sync_all(&self.home)?;
-        killed.iter().try_for_each(|path| fs::remove_file(path).map_err(at("remove", path)))?;
+        killed.iter().try_for_each(|path| remove(path))?;
         self.sync()
     }
 }
@@ -90,10 +92,10 @@ pub(super) fn recover(home: &Path) -> Result<()> {
     unchecked::mark_all(home, unchecked::Kind::Blob)?;
     unchecked::mark_all(home, unchecked::Kind::Tree)?;
     let tmp = home.join("tmp");
-    super::tree::remove(&tmp)?;
+    remove(&tmp)?;
     fs::create_dir(&tmp).map_err(at("make", &tmp))?;
     sync_all(home)?;
-    stale.iter().try_for_each(|path| fs::remove_file(path).map_err(at("remove", path)))
+    stale.iter().try_for_each(|path| remove(path))
 }
 
 /// Markers of this boot, other than `own`, whose processes are gone: none can be alive
@@ -115,15 +117,8 @@ enum Boot {
 }
 
 fn markers(home: &Path, of: Boot) -> Result<Vec<PathBuf>> {
-    let dir = home.join("dirty");
-    let boot = kernel_random("boot_id");
-    let mut found = Vec::new();
-    for entry in fs::read_dir(&dir).map_err(at("list", &dir))? {
-        let entry = entry.map_err(at("list", &dir))?;
-        if entry.file_name().to_string_lossy().starts_with(&boot) == (of == Boot::This) {
-            found.push(entry.path());
-        }
-    }
+    let (mut found, boot) = (list(&home.join("dirty"))?, kernel_random("boot_id"));
+    found.retain(|path| file_name(path).starts_with(&boot) == (of == Boot::This));
     Ok(found)
 }
 
@@ -141,10 +136,5 @@ fn kernel_random(name: &str) -> String {
 /// Brings the file system of the store to the disk.
 fn sync_all(home: &Path) -> Result<()> {
     let dir = File::open(home).map_err(at("open", home))?;
-    rustix::fs::syncfs(&dir).map_err(|error| at("sync", home)(error.into()))
-}
-
-fn sync_dir(path: &Path) -> Result<()> {
-    let dir = File::open(path).map_err(at("open", path))?;
-    dir.sync_all().map_err(at("sync", path))
+    rustix::fs::syncfs(&dir).map_err(at("sync", home))
 }

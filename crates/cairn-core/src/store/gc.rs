@@ -12,10 +12,12 @@ use std::path::Path;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use super::references::{mentioned, named_by, read_short};
-use crate::digest::Digest;
-use crate::report::Report;
-
 use super::{Result, Store, at, claims, step, tree};
+use super::{list, named_digest};
+use crate::digest::Digest;
+use crate::disk::entries;
+use crate::disk::file_name;
+use crate::report::Report;
 
 /// A log longer than this is cut down to its last [`LOG_TAIL`] bytes.
 const MAX_LOG: u64 = 8 << 20;
@@ -48,23 +50,16 @@ pub struct GcRoots {
 }
 
 impl Store {
-    /// Removes everything that `roots` do not lead to, and all temporary files.
-    ///
-    /// A root is the digest of a blob, a tree, a step key or a source. Waits until no
-    /// other process uses the store. What those still made is in no root that was found
-    /// before: [`Store::exclude`] first, then look for the roots.
-    pub fn gc(self, roots: &[Digest]) -> Result<Freed> {
-        self.collect(&GcRoots { roots: roots.to_vec(), ..GcRoots::default() }, false, &|_: &str| {})
-    }
-
     /// The key and value of every step record. Listing them does not count as using them.
     pub fn records(&self) -> Result<Vec<(Digest, Vec<u8>)>> {
-        let steps = self.home.join("steps");
-        let read = |key: Digest| Some((key, step::peek(&steps.join(key.hex()))?));
-        Ok(used_since(&steps, UNIX_EPOCH)?.into_iter().filter_map(read).collect())
+        let records = list(&self.home.join("steps"))?;
+        Ok(records.iter().filter_map(|path| Some((named_digest(path)?, step::peek(path)?))).collect())
     }
 
-    /// As [`Store::gc`]; if this is only a `rehearsal`, nothing is removed.
+    /// Removes everything that `kept` does not lead to, and all temporary files; nothing if this is only a `rehearsal`.
+    ///
+    /// Waits until no other process uses the store. What those still made is in no root that was found before:
+    /// [`Store::exclude`] first, then look for the roots.
     pub fn collect(self, kept: &GcRoots, rehearsal: bool, report: &dyn Report) -> Result<Freed> {
         self.exclude(|| {})?;
         let mut roots = kept.roots.clone();
@@ -82,10 +77,10 @@ impl Store {
             sweep.dir(&self.home.join(dir), |name| all || is_kept(name, needed))?;
         }
         sweep.dir(&self.home.join("logs"), |name| kept.logs.contains(name))?;
-        for package in fs::read_dir(self.logs()).into_iter().flatten().flatten() {
+        for package in entries(self.logs()) {
             // In a rehearsal, the logs that would be removed are still there.
-            if !rehearsal || kept.logs.contains(&*package.file_name().to_string_lossy()) {
-                sweep.shorten_logs(&package.path())?;
+            if !rehearsal || kept.logs.contains(file_name(&package)) {
+                sweep.shorten_logs(&package)?;
             }
         }
         sweep.since = None;
@@ -118,17 +113,14 @@ fn is_kept(name: &str, kept: &BTreeSet<Digest>) -> bool {
 
 /// The records in `steps` that were written or read since then.
 fn used_since(steps: &Path, since: SystemTime) -> Result<Vec<Digest>> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(steps).map_err(at("list", steps))?.flatten() {
-        let Ok(meta) = entry.metadata() else { continue };
-        let used = [meta.accessed(), meta.modified()].into_iter().flatten().max();
-        if used.is_some_and(|used| used >= since)
-            && let Ok(id) = Digest::from_hex(&entry.file_name().to_string_lossy())
-        {
-            found.push(id);
-        }
-    }
-    Ok(found)
+    let is_used = |meta: fs::Metadata| {
+        [meta.accessed(), meta.modified()].into_iter().flatten().any(|used| used >= since)
+    };
+    Ok(list(steps)?
+        .iter()
+        .filter(|path| path.symlink_metadata().is_ok_and(is_used))
+        .filter_map(|path| named_digest(path))
+        .collect())
 }
 
 /// All digests that `roots` lead to, themselves included.
@@ -161,18 +153,16 @@ struct Sweep<'a> {
 impl Sweep<'_> {
     /// Removes every entry of `dir` that `keep` does not name.
     fn dir(&mut self, dir: &Path, keep: impl Fn(&str) -> bool) -> Result<()> {
-        let mut entries: Vec<_> = fs::read_dir(dir).and_then(Iterator::collect).map_err(at("list", dir))?;
         // In this order a tree goes before the list of its owners.
-        entries.sort_by_cached_key(fs::DirEntry::file_name);
-        entries.retain(|entry| !entry.file_name().to_str().is_some_and(&keep) && !self.is_new(&entry.path()));
+        let mut entries = list(dir)?;
+        entries.retain(|path| !keep(file_name(path)) && !self.is_new(path));
         let total = entries.len();
-        for (done, entry) in entries.iter().enumerate() {
-            let path = entry.path();
+        for (done, path) in entries.into_iter().enumerate() {
             if !self.rehearsal && done % (total / 10).max(20) == 0 {
                 self.report.note(&format!("Removing from {}: {} of {total}", dir.display(), done + 1));
             }
             if dir.ends_with("blobs/sha256") {
-                self.freed.blobs.extend(Digest::from_hex(&entry.file_name().to_string_lossy()));
+                self.freed.blobs.extend(named_digest(&path));
             }
             self.freed.items += 1;
             self.freed.bytes += size(&path);
@@ -185,9 +175,10 @@ impl Sweep<'_> {
 
     /// Cuts each oversized log down to its end, in place, so that it works on a full disk.
     fn shorten_logs(&mut self, dir: &Path) -> Result<()> {
-        for log in fs::read_dir(dir).into_iter().flatten().flatten() {
-            let (path, length) = (log.path(), log.metadata().map_or(0, |meta| meta.len()));
-            if log.file_type().is_ok_and(|kind| kind.is_dir()) {
+        for path in entries(dir) {
+            let Ok(meta) = path.symlink_metadata() else { continue };
+            let length = meta.len();
+            if meta.is_dir() {
                 self.shorten_logs(&path)?;
                 continue;
             }
@@ -218,13 +209,9 @@ impl Sweep<'_> {
 
 /// Bytes of the files at and below `path`, as far as it can be read.
 fn size(path: &Path) -> u64 {
-    let Ok(meta) = fs::symlink_metadata(path) else {
-        return 0;
-    };
-    if !meta.is_dir() {
-        return if meta.is_file() { meta.len() } else { 0 };
+    match fs::symlink_metadata(path) {
+        Ok(meta) if meta.is_dir() => entries(path).iter().map(|path| size(path)).sum(),
+        Ok(meta) if meta.is_file() => meta.len(),
+        _ => 0,
     }
-    // Not one by one: each open directory is an open file, and some trees are deep.
-    let entries: Vec<_> = fs::read_dir(path).into_iter().flatten().flatten().collect();
-    entries.into_iter().map(|entry| size(&entry.path())).sum()
 }

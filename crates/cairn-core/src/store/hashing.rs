@@ -20,18 +20,25 @@ const WAITING: usize = 4;
 pub(super) struct HashingWriter<W: Write> {
     out: W,
     block: Vec<u8>,
-    hashing: Hashing,
+    /// Started by the first full block: most blobs are shorter.
+    helper: Option<Helper>,
 }
 
 impl<W: Write> HashingWriter<W> {
     pub(super) fn new(out: W) -> HashingWriter<W> {
-        HashingWriter { out, block: Vec::new(), hashing: Hashing::Idle }
+        HashingWriter { out, block: Vec::new(), helper: None }
     }
 
     /// The digest and length of all that was written; nothing may be written after it.
     pub(super) fn finish(&mut self) -> io::Result<(Digest, u64)> {
         self.out.write_all(&self.block)?;
-        Ok(std::mem::replace(&mut self.hashing, Hashing::Idle).finish(&self.block))
+        let mut hasher = Hasher::new();
+        if let Some(Helper { blocks, thread, .. }) = self.helper.take() {
+            drop(blocks);
+            hasher = thread.join().expect("hashing cannot panic");
+        }
+        hasher.update(&self.block);
+        Ok(hasher.finish())
     }
 }
 
@@ -39,8 +46,11 @@ impl<W: Write> Write for HashingWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if self.block.len() == BLOCK {
             self.out.write_all(&self.block)?;
-            let full = std::mem::take(&mut self.block);
-            self.block = self.hashing.block(full);
+            let Helper { blocks, empty, .. } = self.helper.get_or_insert_with(Helper::start);
+            blocks
+                .send(std::mem::take(&mut self.block))
+                .expect("the thread takes blocks until there are no more");
+            self.block = empty.try_recv().unwrap_or_else(|_| Vec::with_capacity(BLOCK));
         }
         let taken = bytes.len().min(BLOCK - self.block.len());
         self.block.extend_from_slice(&bytes[..taken]);
@@ -53,46 +63,17 @@ impl<W: Write> Write for HashingWriter<W> {
     }
 }
 
-/// The digest of blocks given one after the other.
+/// The thread that hashes full blocks.
 #[derive(Debug)]
-enum Hashing {
-    /// Nothing has been given yet: most blobs are shorter than a block.
-    Idle,
-    Running {
-        blocks: SyncSender<Vec<u8>>,
-        /// Blocks come back here to be filled again.
-        empty: Receiver<Vec<u8>>,
-        thread: JoinHandle<Hasher>,
-    },
+struct Helper {
+    blocks: SyncSender<Vec<u8>>,
+    /// Blocks come back here to be filled again.
+    empty: Receiver<Vec<u8>>,
+    thread: JoinHandle<Hasher>,
 }
 
-impl Hashing {
-    /// Takes a full block and gives back an empty one.
-    fn block(&mut self, block: Vec<u8>) -> Vec<u8> {
-        if let Hashing::Idle = self {
-            *self = Hashing::start();
-        }
-        let Hashing::Running { blocks, empty, .. } = self else {
-            unreachable!("it has just been started");
-        };
-        blocks.send(block).expect("the thread takes blocks until there are no more");
-        empty.try_recv().unwrap_or_else(|_| Vec::with_capacity(BLOCK))
-    }
-
-    /// The digest and length of everything, ending with `rest`.
-    fn finish(self, rest: &[u8]) -> (Digest, u64) {
-        let mut hasher = match self {
-            Hashing::Idle => Hasher::new(),
-            Hashing::Running { blocks, thread, .. } => {
-                drop(blocks);
-                thread.join().expect("hashing cannot panic")
-            }
-        };
-        hasher.update(rest);
-        hasher.finish()
-    }
-
-    fn start() -> Hashing {
+impl Helper {
+    fn start() -> Helper {
         let (blocks, waiting) = sync_channel::<Vec<u8>>(WAITING);
         let (done, empty) = channel();
         let thread = thread::spawn(move || {
@@ -105,6 +86,6 @@ impl Hashing {
             }
             hasher
         });
-        Hashing::Running { blocks, empty, thread }
+        Helper { blocks, empty, thread }
     }
 }

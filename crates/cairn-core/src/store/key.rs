@@ -1,5 +1,7 @@
 //! The names of records.
 
+use std::path::Path;
+
 use crate::digest::{Digest, Hasher};
 use crate::platform::Platform;
 
@@ -34,12 +36,24 @@ impl Key {
     }
 
     /// Adds a number.
-    pub fn number(&mut self, number: u64) -> &mut Self {
-        self.bytes(&number.to_le_bytes())
+    pub fn number(&mut self, number: impl Into<u64>) -> &mut Self {
+        self.bytes(&number.into().to_le_bytes())
+    }
+
+    pub fn digest(&mut self, digest: &Digest) -> &mut Self {
+        self.bytes(digest.as_bytes())
+    }
+
+    pub fn path(&mut self, path: &Path) -> &mut Self {
+        self.bytes(path.as_os_str().as_encoded_bytes())
     }
 
     /// Adds a list: its length and its members.
-    pub fn list<T>(&mut self, items: &[T], mut add: impl FnMut(&mut Self, &T)) -> &mut Self {
+    pub fn list<T>(
+        &mut self,
+        items: &[T],
+        mut add: impl for<'k> FnMut(&'k mut Self, &T) -> &'k mut Self,
+    ) -> &mut Self {
         self.number(items.len() as u64);
         for item in items {
             add(self, item);
@@ -49,21 +63,22 @@ impl Key {
 
     /// Adds a list of texts.
     pub fn texts(&mut self, texts: &[String]) -> &mut Self {
-        self.list(texts, |key, text| {
-            key.text(text);
-        })
+        self.list(texts, |key, text| key.text(text))
     }
 
     /// Adds a list of digests.
     pub fn digests(&mut self, digests: &[Digest]) -> &mut Self {
-        self.list(digests, |key, digest| {
-            key.bytes(digest.as_bytes());
-        })
+        self.list(digests, Self::digest)
     }
 
     /// The key.
-    pub fn finish(self) -> Digest {
-        self.0.finish().0
+    pub fn finish(&self) -> Digest {
+        self.0.clone().finish().0
+    }
+
+    /// The key of this kind whose only field is a digest.
+    pub fn of(kind: &str, digest: &Digest) -> Digest {
+        Self::new(kind).digest(digest).finish()
     }
 }
 

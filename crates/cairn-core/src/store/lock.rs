@@ -67,8 +67,7 @@ pub fn acquire(path: &Path, lock: Lock) -> Result<Guard> {
 }
 
 fn open(path: &Path) -> Result<File> {
-    let mut options = File::options();
-    let file = match options.read(true).write(true).create(true).truncate(false).open(path) {
+    let file = match File::options().read(true).write(true).create(true).truncate(false).open(path) {
         // Nothing can be locked out there but what has a file already.
         Err(error) if error.kind() == ErrorKind::ReadOnlyFilesystem => {
             File::open(path).or_else(|_| File::open(path.parent().unwrap_or(path)))
@@ -79,11 +78,5 @@ fn open(path: &Path) -> Result<File> {
 }
 
 fn wait(file: &File, path: &Path, operation: FlockOperation) -> Result<()> {
-    loop {
-        match flock(file, operation) {
-            Err(rustix::io::Errno::INTR) => {}
-            Err(error) => return Err(at("lock", path)(error.into())),
-            Ok(()) => return Ok(()),
-        }
-    }
+    rustix::io::retry_on_intr(|| flock(file, operation)).map_err(at("lock", path))
 }

@@ -5,15 +5,18 @@
 //! They inherit neither a group nor an access control list from the directory that the store
 //! lies in: an ordinary user's sandbox knows no group but the user's own.
 
-use std::fs::{self, DirBuilder, Metadata, Permissions};
+use std::fs::{self, DirBuilder, Metadata};
 use std::io::{self, ErrorKind};
-use std::os::unix::fs::{DirBuilderExt, MetadataExt, PermissionsExt, chown};
+use std::os::unix::fs::{DirBuilderExt, MetadataExt, chown};
 use std::path::Path;
 
 use rustix::io::Errno;
 use rustix::process::{getegid, geteuid};
 
 use super::{DIRS, Error, Result, at, unchecked};
+use crate::disk::entries;
+use crate::disk::file_name;
+use crate::disk::set_mode;
 
 /// What else a store may have, and what every ext4 volume has.
 const OTHERS: [&str; 8] =
@@ -95,15 +98,14 @@ fn close(path: &Path, inherited: bool) -> io::Result<()> {
     if inherited {
         chown(path, None, Some(getegid().as_raw()))?;
     }
-    fs::set_permissions(path, Permissions::from_mode(0o700))
+    set_mode(path, 0o700)
 }
 
 /// Whether nothing but a store is in the directory.
 fn is_dedicated(home: &Path) -> bool {
     let known =
         |name: &str| OTHERS.contains(&name) || DIRS.iter().any(|dir| dir.split('/').next() == Some(name));
-    let entries = fs::read_dir(home).into_iter().flatten();
-    entries.flatten().all(|entry| entry.file_name().to_str().is_some_and(known))
+    entries(home).iter().map(|path| file_name(path)).all(known)
 }
 
 /// What a message calls the user with this number.

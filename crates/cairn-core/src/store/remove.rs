@@ -5,14 +5,14 @@
 //! symbolic link is followed, whoever else may write there.
 
 use std::ffi::CStr;
-use std::fs;
 use std::io;
 use std::os::fd::{AsFd, BorrowedFd, OwnedFd};
-use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 
 use rustix::fs::{AtFlags, CWD, Dir, FileType, Mode, OFlags};
 use rustix::io::Errno;
+
+use crate::disk::set_mode;
 
 /// Directories that are open at once.
 const DEPTH: usize = 64;
@@ -89,7 +89,7 @@ fn open(dir: impl AsFd, name: impl rustix::path::Arg + Copy) -> io::Result<Owned
             // Its mode can only be changed by a path, and a path could be a link by now.
             let place = rustix::fs::openat(&dir, name, flags | OFlags::PATH, Mode::empty())?;
             let path = format!("/proc/self/fd/{}", std::os::fd::AsRawFd::as_raw_fd(&place));
-            fs::set_permissions(path, fs::Permissions::from_mode(0o700))?;
+            set_mode(path.as_ref(), 0o700)?;
             open()?
         }
         opened => opened?,
@@ -105,6 +105,8 @@ fn open(dir: impl AsFd, name: impl rustix::path::Arg + Copy) -> io::Result<Owned
 mod tests {
     use super::*;
     use rustix::fs::{mkdirat, openat, symlinkat};
+    use std::fs;
+    use std::os::unix::fs::PermissionsExt;
 
     fn directory(name: &str) -> std::path::PathBuf {
         let path = std::env::temp_dir().join(format!("cairn-remove-{name}-{}", std::process::id()));

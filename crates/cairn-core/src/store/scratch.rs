@@ -11,6 +11,9 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use super::{Guard, Lock, Result, Store, at, lock, remove_all};
+use crate::disk::entries;
+use crate::disk::file_name;
+use crate::disk::set_mode;
 
 /// The part of `tmp/` that belongs to one open store.
 #[derive(Debug)]
@@ -45,14 +48,13 @@ fn sign_of_life(home: &Path, owner: &str) -> PathBuf {
 
 /// Removes what dead processes left. Whatever cannot be removed is tried again by the next command.
 pub(super) fn sweep(home: &Path) {
-    for entry in fs::read_dir(home.join("tmp")).into_iter().flatten().flatten() {
-        let name = entry.file_name();
+    for path in entries(home.join("tmp")) {
         // Anything else is meant to outlive its process, such as a download that the next one continues.
-        let parts = name.to_str().and_then(|name| name.split_once('.'));
+        let parts = file_name(&path).split_once('.');
         let Some((owner, _)) = parts.filter(|(_, number)| number.parse::<u64>().is_ok()) else { continue };
         let sign = sign_of_life(home, owner);
         if !lock::is_held(&sign) {
-            let _ = remove_all(&entry.path());
+            let _ = remove_all(&path);
             let _ = fs::remove_file(sign);
         }
     }
@@ -71,9 +73,7 @@ impl Store {
 
     /// Writes a file that is there whole or not at all.
     pub(super) fn write_whole(&self, path: &Path, bytes: &[u8]) -> Result<()> {
-        let temporary = self.temporary()?;
-        fs::write(&temporary, bytes).map_err(at("write", &temporary))?;
-        fs::rename(&temporary, path).map_err(at("write", path))
+        super::write_through(&self.temporary()?, path, bytes)
     }
 
     /// A new directory on the same file system as the trees.
@@ -93,6 +93,13 @@ pub struct TempDir {
 impl TempDir {
     pub fn path(&self) -> &Path {
         &self.path
+    }
+
+    /// Makes the root of a tree in it. The root is in no layer, so its mode is 0755, whatever our umask says.
+    pub fn new_tree(&self) -> std::io::Result<PathBuf> {
+        let root = self.path.join("tree");
+        fs::create_dir(&root)?;
+        set_mode(&root, 0o755).map(|()| root)
     }
 }
 

@@ -1,16 +1,17 @@
 //! Records of steps that have been done: `steps/KEY` holds a checksum and the value.
 
 use std::fs::{self, File, FileTimes};
-use std::io::{self, Read};
+use std::io::Read;
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
+use std::str::FromStr;
 use std::time::{Duration, SystemTime};
 
 use rustix::fs::OFlags;
 
 use crate::digest::Digest;
 
-use super::{Error, Result, Store};
+use super::{Result, Store};
 
 /// What every record begins with; a change of the format changes it.
 const HEAD: &str = "cairn-step-1 ";
@@ -19,14 +20,19 @@ impl Store {
     /// The value stored under `key`. A damaged record counts as none.
     pub fn get_step(&self, key: &Digest) -> Result<Option<Vec<u8>>> {
         let path = self.home.join("steps").join(key.hex());
-        match fs::read(&path) {
-            Ok(bytes) => {
-                note_use(&path);
-                Ok(unseal(&bytes).map(<[u8]>::to_vec))
-            }
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
-            Err(source) => Err(Error::Io { action: "read", path, source }),
-        }
+        let Some(bytes) = super::read(&path)? else { return Ok(None) };
+        note_use(&path);
+        Ok(unseal(&bytes).map(<[u8]>::to_vec))
+    }
+
+    /// The same for a value that was stored as its text. Other text counts as none.
+    pub fn get_parsed<T: FromStr>(&self, key: &Digest) -> Result<Option<T>> {
+        Ok(self.get_step(key)?.and_then(|bytes| str::from_utf8(&bytes).ok()?.parse().ok()))
+    }
+
+    /// Stores the text of `value`.
+    pub fn put_text(&self, key: &Digest, value: impl ToString) -> Result<()> {
+        self.put_step(key, value.to_string().as_bytes())
     }
 
     /// Stores `value` under `key`, replacing what was there.
@@ -61,8 +67,6 @@ pub(super) fn seal(value: &[u8]) -> Vec<u8> {
 
 /// The value of a record, if the record is whole.
 pub(super) fn unseal(bytes: &[u8]) -> Option<&[u8]> {
-    let rest = bytes.strip_prefix(HEAD.as_bytes())?;
-    let sum = Digest::from_hex(std::str::from_utf8(rest.get(..64)?).ok()?).ok()?;
-    let value = rest[64..].strip_prefix(b"\n")?;
-    (Digest::of(value) == sum).then_some(value)
+    let value = bytes.get(HEAD.len() + 65..)?;
+    (seal(value) == bytes).then_some(value)
 }

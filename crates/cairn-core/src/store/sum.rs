@@ -3,15 +3,14 @@
 //! It is the digest of the tree as a layer, so a tree that became a layer or was
 //! unpacked from one need not be read again.
 
-use std::fs;
-use std::io::{self, ErrorKind};
+use std::io::{self};
 use std::path::{Path, PathBuf};
-
-use crate::digest::Digest;
-use crate::tar::{self, Owners, WalkError};
 
 use super::hashing::HashingWriter;
 use super::{Error, Result, Store};
+use crate::digest::Digest;
+use crate::tar::{self, Owners, WalkError};
+use crate::text::lossy;
 
 /// Where the sum of the tree `id` is.
 pub(super) fn path(home: &Path, id: &Digest) -> PathBuf {
@@ -19,7 +18,7 @@ pub(super) fn path(home: &Path, id: &Digest) -> PathBuf {
 }
 
 /// The sum of the tree at `root`.
-pub(super) fn of(root: &Path, owners: &Owners) -> std::result::Result<Digest, WalkError> {
+pub(super) fn of(root: &Path, owners: &Owners) -> Result<Digest, WalkError> {
     let mut writer = tar::write_any_tree(root, owners, HashingWriter::new(io::sink()))?;
     let (digest, _) = writer.finish().map_err(tar::WriteError::from)?;
     Ok(digest)
@@ -28,12 +27,7 @@ pub(super) fn of(root: &Path, owners: &Owners) -> std::result::Result<Digest, Wa
 impl Store {
     /// The recorded sum of the tree `id`. A damaged record counts as none.
     pub(super) fn tree_sum(&self, id: &Digest) -> Result<Option<Digest>> {
-        let path = path(&self.home, id);
-        match fs::read_to_string(&path) {
-            Ok(text) => Ok(text.trim_end().parse().ok()),
-            Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidData) => Ok(None),
-            Err(source) => Err(Error::Io { action: "read", path, source }),
-        }
+        Ok(super::read(&path(&self.home, id))?.and_then(|text| lossy(&text).trim_end().parse().ok()))
     }
 
     /// The sum that the tree `id` has now.

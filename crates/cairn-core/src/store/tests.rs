@@ -29,7 +29,7 @@ impl Home {
 
 impl Drop for Home {
     fn drop(&mut self) {
-        let _ = tree::remove(&self.0);
+        let _ = remove::remove_all(&self.0);
     }
 }
 
@@ -83,7 +83,7 @@ fn what_was_stored_is_there_after_opening_again() {
     assert_eq!(store.get_step(&blob).expect("readable"), None);
     assert!(store.has_tree(&key) && store.has_blob(&blob));
     assert_eq!(store.tree_owners(&key).expect("readable"), owners(&store));
-    assert!(store.verify().expect("readable").is_empty());
+    assert!(store.examine().expect("readable").problems.is_empty());
     assert_eq!(fs::read_dir(home.0.join("tmp")).expect("it is there").count(), 0);
 }
 
@@ -97,7 +97,7 @@ fn a_flipped_byte_is_found_before_it_is_used() {
     let source = writer.commit(None).expect("writable").0;
     let key = Digest::of(b"key");
     store.put_step(&key, b"a value").expect("writable");
-    assert!(store.verify().expect("readable").is_empty());
+    assert!(store.examine().expect("readable").problems.is_empty());
 
     flip(&store.blob_path(&blob));
     flip(&store.source_path(&source));
@@ -108,7 +108,7 @@ fn a_flipped_byte_is_found_before_it_is_used() {
     assert!(damaged(store.copy_blob(&blob, io::sink()).map(drop)));
     assert!(damaged(store.open_source(&source).map(drop)));
     assert_eq!(store.get_step(&key).expect("readable"), None);
-    assert_eq!(store.verify().expect("readable").len(), 3);
+    assert_eq!(store.examine().expect("readable").problems.len(), 3);
 
     let again = store.put_blob(&[7; 100_000]).expect("a damaged blob can be replaced");
     assert!(store.open_blob(&again).is_ok());
@@ -212,7 +212,7 @@ fn gc_keeps_what_the_roots_lead_to() {
     put_tree(&store, &other, "gone");
     fs::write(home.0.join("tmp/left-behind"), b"by a killed process").expect("writable");
 
-    let freed = store.gc(&[key]).expect("nobody else uses it");
+    let freed = gc(store, &[key]).expect("nobody else uses it");
     assert_eq!(freed.items, 4);
     assert!(freed.bytes >= (b"loose".len() + b"gone".len()) as u64, "{freed:?}");
     let store = home.open();
@@ -233,7 +233,7 @@ fn a_killed_gc_would_leave_no_half_tree_for_a_build_to_use() {
     }
     let count = || fs::read_dir(&tree).map_or(0, Iterator::count);
     let whole = count();
-    let collector = std::thread::spawn(move || store.gc(&[]));
+    let collector = std::thread::spawn(move || gc(store, &[]));
     while !collector.is_finished() {
         assert!(count() == whole || !tree.exists(), "a part of the tree has the name of the whole");
     }
@@ -247,7 +247,7 @@ fn gc_waits_for_whoever_uses_the_store() {
     let user = home.open();
     let collector = home.open();
     let blob = user.put_blob(b"just made").expect("writable");
-    let thread = std::thread::spawn(move || collector.gc(&[]));
+    let thread = std::thread::spawn(move || gc(collector, &[]));
     std::thread::sleep(Duration::from_millis(100));
     assert!(user.has_blob(&blob) && !thread.is_finished());
     drop(user);
@@ -300,7 +300,7 @@ fn many_writers_at_once_lose_nothing() {
     });
     assert_eq!(fs::read_dir(home.0.join("blobs/sha256")).expect("it is there").count(), 50);
     assert_eq!(fs::read_dir(home.0.join("tmp")).expect("it is there").count(), 0);
-    assert!(first.verify().expect("readable").is_empty());
+    assert!(first.examine().expect("readable").problems.is_empty());
 }
 
 fn write_in_a_child(program: &Path, home: &Home) -> std::process::Child {
@@ -343,7 +343,7 @@ fn a_killed_writer_leaves_a_store_that_verifies() {
         child.kill().expect("it runs until killed");
         child.wait().expect("it was killed");
         let store = home.open();
-        assert_eq!(store.verify().expect("readable"), []);
+        assert_eq!(store.examine().expect("readable").problems, []);
         assert_eq!(count("tmp"), 0, "what it had not finished takes no disk");
         for entry in fs::read_dir(home.0.join("trees")).expect("it is there") {
             let path = entry.expect("readable").path();
@@ -352,7 +352,7 @@ fn a_killed_writer_leaves_a_store_that_verifies() {
             assert_eq!(Digest::of(&text).hex(), id);
         }
     }
-    home.open().gc(&[]).expect("nobody uses it");
+    gc(home.open(), &[]).expect("nobody uses it");
     assert_eq!(count("tmp") + count("trees") + count("steps") + count("blobs/sha256"), 0);
 }
 
@@ -373,10 +373,14 @@ fn a_full_disk_is_an_error_and_leaves_a_store_that_verifies() {
         assert!(writer.write_all(&vec![1; 4 << 20]).is_err());
         drop(writer);
         assert!(store.open_blob(&small).is_ok());
-        assert_eq!(store.verify().expect("readable"), []);
+        assert_eq!(store.examine().expect("readable").problems, []);
         store.put_blob(&vec![2; 500_000]).expect("there is room again");
     });
     let unmounted = Command::new("umount").arg(&home.0).status();
     assert!(unmounted.is_ok_and(|status| status.success()));
     result.expect("see above");
+}
+
+fn gc(store: Store, roots: &[Digest]) -> Result<Freed> {
+    store.collect(&GcRoots { roots: roots.to_vec(), ..GcRoots::default() }, false, &|_: &str| {})
 }

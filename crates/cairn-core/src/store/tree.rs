@@ -3,14 +3,13 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::io;
-use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 
+use super::remove;
+use super::unchecked::Kind;
+use super::{Error, Result, Store, at, sum};
 use crate::digest::Digest;
 use crate::tar::{self, Owners};
-
-use super::unchecked::Kind;
-use super::{Error, Result, Store, at, remove_all, sum};
 
 /// The end of the name of the file that keeps a tree's [`Others`].
 pub(super) const OWNERS: &str = ".owners";
@@ -62,10 +61,7 @@ impl Store {
         let failed = |source| Error::Layer { digest: *id, source };
         let blob = io::BufReader::with_capacity(1 << 20, self.open_blob(id)?);
         let tmp = self.tmp_dir()?;
-        let root = tmp.path().join("tree");
-        fs::create_dir(&root).map_err(at("make", &root))?;
-        // The root is in no layer: 0755, whatever our umask says.
-        fs::set_permissions(&root, fs::Permissions::from_mode(0o755)).map_err(at("make", &root))?;
+        let root = tmp.new_tree().map_err(at("make", tmp.path()))?;
         let owners = match self.root {
             true => Owners::Disk,
             // No file has this owner, so each one gets its own written on it.
@@ -119,13 +115,8 @@ impl Store {
 
     /// Removes what is kept beside the tree `id`.
     pub(super) fn remove_tree_notes(&self, id: &Digest) -> Result<()> {
-        for path in [self.sidecar(id), sum::path(&self.home, id)] {
-            match fs::remove_file(&path) {
-                Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-                removed => removed.map_err(at("remove", &path))?,
-            }
-        }
-        Ok(())
+        remove(&self.sidecar(id))?;
+        remove(&sum::path(&self.home, id))
     }
 
     /// Who owns the files of the tree `id`.
@@ -134,13 +125,7 @@ impl Store {
             return Ok(Owners::Disk);
         }
         let path = self.sidecar(id);
-        let others = match fs::read(&path) {
-            Ok(bytes) => parse_owners(&bytes).ok_or(Error::Owners { path })?,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => BTreeMap::new(),
-            Err(source) => {
-                return Err(Error::Io { action: "read", path, source });
-            }
-        };
+        let others = parse_owners(&super::read(&path)?.unwrap_or_default()).ok_or(Error::Owners { path })?;
         Ok(Owners::Logical { default: (0, 0), others })
     }
 
@@ -162,13 +147,7 @@ fn parse_owners(bytes: &[u8]) -> Option<Others> {
     for line in bytes.split_inclusive(|byte| *byte == 0) {
         let line = line.strip_suffix(b"\0")?;
         let space = line.iter().position(|byte| *byte == b' ')?;
-        let (uid, gid) = std::str::from_utf8(&line[..space]).ok()?.split_once(':')?;
-        others.insert(line[space + 1..].to_vec(), (uid.parse().ok()?, gid.parse().ok()?));
+        others.insert(line[space + 1..].to_vec(), tar::parse_owner(&line[..space])?);
     }
     Some(others)
-}
-
-/// Removes a directory and all below it.
-pub(super) fn remove(path: &Path) -> Result<()> {
-    remove_all(path).map_err(at("remove", path))
 }

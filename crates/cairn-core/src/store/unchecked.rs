@@ -9,14 +9,14 @@
 //! Trees are also marked in a store that was copied, or that was open to other users.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind};
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use rustix::fs::{FlockOperation, flock};
 
-use crate::digest::{self, Digest};
-
 use super::{Result, Store, at};
+use super::{list, named_digest, remove};
+use crate::digest::{self, Digest};
 
 /// What can have a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,21 +58,16 @@ impl Store {
     /// damaged and is still there.
     fn settle(&self, kind: Kind, id: &Digest, mark: &Path, file: &File) -> Result<()> {
         // Another process may be at it, or done with it.
-        flock(file, FlockOperation::LockExclusive).map_err(|error| at("lock", mark)(error.into()))?;
+        flock(file, FlockOperation::LockExclusive).map_err(at("lock", mark))?;
         if !mark.exists() {
             return Ok(());
         }
         match kind {
-            Kind::Blob => {
-                let path = self.blob_path(id);
-                let whole = || io::Result::Ok(digest::copy(File::open(&path)?, io::sink())?.0 == *id);
-                if !whole().unwrap_or(false) {
-                    gone(fs::remove_file(&path)).map_err(at("remove", &path))?;
-                }
-            }
+            Kind::Blob if digest::file(&self.blob_path(id)).is_ok_and(|got| got == *id) => {}
+            Kind::Blob => remove(&self.blob_path(id))?,
             Kind::Tree => self.settle_tree(id)?,
         }
-        gone(fs::remove_file(mark)).map_err(at("remove", mark))
+        remove(mark)
     }
 
     fn settle_tree(&self, id: &Digest) -> Result<()> {
@@ -90,13 +85,11 @@ impl Store {
 
 /// Marks everything of this kind in the store at `home`.
 pub(super) fn mark_all(home: &Path, kind: Kind) -> Result<()> {
-    let (things, marks) = (kind.things(home), kind.marks(home));
-    for entry in fs::read_dir(&things).map_err(at("list", &things))? {
-        let name = entry.map_err(at("list", &things))?.file_name();
-        if Digest::from_hex(&name.to_string_lossy()).is_ok() {
-            let made = fs::create_dir_all(&marks).and_then(|()| File::create(marks.join(name)));
-            made.map_err(at("write", &marks))?;
-        }
+    let marks = kind.marks(home);
+    for id in list(&kind.things(home))?.iter().filter_map(|path| named_digest(path)) {
+        fs::create_dir_all(&marks)
+            .and_then(|()| File::create(marks.join(id.hex())))
+            .map_err(at("write", &marks))?;
     }
     Ok(())
 }
@@ -104,11 +97,4 @@ pub(super) fn mark_all(home: &Path, kind: Kind) -> Result<()> {
 /// Whether some marks may be left.
 pub(super) fn any(home: &Path) -> bool {
     home.join("unchecked").exists()
-}
-
-fn gone(removed: io::Result<()>) -> io::Result<()> {
-    match removed {
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
-        removed => removed,
-    }
 }

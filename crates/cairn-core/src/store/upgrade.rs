@@ -9,6 +9,8 @@ use std::path::{Path, PathBuf};
 
 use super::identity::Identity;
 use super::{Error, Lock, Result, at, lock, step, tree};
+use super::{list, remove, write_through};
+use crate::disk::file_name;
 use crate::json::Value;
 
 /// What the file `version` says. Stores without that file are older.
@@ -41,8 +43,8 @@ fn migrate(home: &Path) -> Result<()> {
     let _alone = lock::alone(&home.join("locks/store"))?.ok_or(Error::Older { path: home.to_owned() })?;
     // Scratch space had no owner. What `reproduce` left there is for a person to read.
     let is_scratch =
-        |path: &PathBuf| !name(path).starts_with("reproduce-") && !name(path).starts_with("mode-");
-    list(&home.join("tmp"))?.into_iter().filter(is_scratch).try_for_each(|path| tree::remove(&path))?;
+        |path: &PathBuf| !file_name(path).starts_with("reproduce-") && !file_name(path).starts_with("mode-");
+    list(&home.join("tmp"))?.into_iter().filter(is_scratch).try_for_each(|path| remove(&path))?;
     drop_trees_without_sums(home)?;
     list(&home.join("logs"))?.iter().try_for_each(|package| move_logs(package))?;
     let identity = Identity::of(home);
@@ -53,8 +55,8 @@ fn migrate(home: &Path) -> Result<()> {
 /// cairn 0.1.0 kept no sums and let every local user into its trees, so nothing shows that they are whole.
 fn drop_trees_without_sums(home: &Path) -> Result<()> {
     for path in list(&home.join("trees"))? {
-        if !home.join("sums").join(name(&path).trim_end_matches(tree::OWNERS)).exists() {
-            tree::remove(&path)?;
+        if !home.join("sums").join(file_name(&path).trim_end_matches(tree::OWNERS)).exists() {
+            remove(&path)?;
         }
     }
     Ok(())
@@ -69,7 +71,7 @@ fn move_logs(package: &Path) -> Result<()> {
     fs::create_dir_all(&build).map_err(at("make", &build))?;
     // The index sorts last, and so moves last.
     for file in list(package)?.iter().filter(|path| path.is_file()) {
-        fs::rename(file, build.join(name(file))).map_err(at("move", file))?;
+        fs::rename(file, build.join(file_name(file))).map_err(at("move", file))?;
     }
     Ok(())
 }
@@ -78,14 +80,14 @@ fn move_logs(package: &Path) -> Result<()> {
 fn rewrite_record(home: &Path, path: &Path, identity: Identity) -> Result<()> {
     let Some(old) = step::peek(path).and_then(|record| Value::parse(&record).ok()) else { return Ok(()) };
     let (Some(_), Some(members)) = (old.get("cairnBuildRecord"), old.as_object()) else { return Ok(()) };
-    let text = |key| old.get(key).and_then(Value::as_str).unwrap_or_default();
-    let finished = old.get("finished").and_then(Value::as_number).and_then(|time| u64::try_from(time).ok());
+    let finished = old.number("finished").and_then(|time| u64::try_from(time).ok());
     let mut members = members.to_vec();
     for (key, value) in &mut members {
         match (key.as_str(), value) {
             // There was one word for all that was built elsewhere.
             ("origin", Value::String(origin)) if origin == "imported" => {
-                *origin = if text("engine") == "remote" { "remote" } else { "pulled-unvouched" }.to_owned();
+                *origin = if old.text("engine") == Some("remote") { "remote" } else { "pulled-unvouched" }
+                    .to_owned();
             }
             // A record did not name its store. One that is older than the store came with a copy, and an emulated
             // build may have used any twins.
@@ -102,20 +104,9 @@ fn rewrite_record(home: &Path, path: &Path, identity: Identity) -> Result<()> {
     if new == old {
         return Ok(());
     }
-    let temporary = home.join("tmp/upgraded-record");
-    fs::write(&temporary, step::seal(format!("{}\n", new.compact()).as_bytes()))
-        .map_err(at("write", &temporary))?;
-    fs::rename(&temporary, path).map_err(at("write", path))
-}
-
-/// The entries of `dir`, sorted.
-fn list(dir: &Path) -> Result<Vec<PathBuf>> {
-    let mut paths: Vec<_> =
-        fs::read_dir(dir).map_err(at("list", dir))?.flatten().map(|entry| entry.path()).collect();
-    paths.sort();
-    Ok(paths)
-}
-
-fn name(path: &Path) -> &str {
-    path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
+    write_through(
+        &home.join("tmp/upgraded-record"),
+        path,
+        &step::seal(format!("{}\n", new.compact()).as_bytes()),
+    )
 }

@@ -1,25 +1,17 @@
 //! Re-hashing everything.
 
-use std::fmt;
-use std::fs::{self, File};
-use std::io;
 use std::path::{Path, PathBuf};
 
+use super::{Result, Store, step, tree};
 use crate::digest::{self, Digest};
-
-use super::{Result, Store, at, step, tree};
+use crate::disk::file_name;
 
 /// Something in the store that is not what its name says.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
+#[error("{path}: {what}")]
 pub struct Problem {
     pub path: PathBuf,
     pub what: String,
-}
-
-impl fmt::Display for Problem {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}: {}", self.path.display(), self.what)
-    }
 }
 
 /// What was found by reading everything.
@@ -32,16 +24,11 @@ pub struct Examined {
 }
 
 impl Store {
-    /// Lists what is damaged: see [`Store::examine`].
-    pub fn verify(&self) -> Result<Vec<Problem>> {
-        Ok(self.examine()?.problems)
-    }
-
     /// Reads every blob, source, record and tree and compares it with its hash.
     pub fn examine(&self) -> Result<Examined> {
         let mut examined = Examined::default();
         for dir in ["blobs/sha256", "sources/sha256"] {
-            check_each(&self.home.join(dir), &mut examined, |path, name| match hash(path) {
+            check_each(&self.home.join(dir), &mut examined, |path, name| match digest::file(path) {
                 Ok(got) if got == name => Ok(()),
                 Ok(got) => Err(format!("damaged: its content is {got}")),
                 Err(error) => Err(format!("cannot be read: {error}")),
@@ -56,13 +43,10 @@ impl Store {
 
     /// Removes what a [`Problem`] is about.
     pub fn discard(&self, problem: &Problem) -> Result<()> {
-        match problem.path.is_dir() {
-            true => tree::remove(&problem.path),
-            false => fs::remove_file(&problem.path).map_err(at("remove", &problem.path)),
-        }
+        super::remove(&problem.path)
     }
 
-    fn compare_tree(&self, id: &Digest) -> std::result::Result<(), String> {
+    fn compare_tree(&self, id: &Digest) -> Result<(), String> {
         let unreadable = |error| format!("cannot be read: {error}");
         // A build must not remove it during the check. Claiming fails on a full or read-only disk, where no build runs.
         let claim = self.claim();
@@ -82,11 +66,10 @@ impl Store {
 fn check_each(
     dir: &Path,
     examined: &mut Examined,
-    check: impl Fn(&Path, Digest) -> std::result::Result<(), String>,
+    check: impl Fn(&Path, Digest) -> Result<(), String>,
 ) -> Result<()> {
-    for entry in fs::read_dir(dir).map_err(at("list", dir))? {
-        let path = entry.map_err(at("list", dir))?.path();
-        let name = path.file_name().and_then(|name| name.to_str()).unwrap_or_default();
+    for path in super::list(dir)? {
+        let name = file_name(&path);
         if name.ends_with(tree::OWNERS) {
             continue;
         }
@@ -101,8 +84,4 @@ fn check_each(
     }
     examined.problems.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(())
-}
-
-fn hash(path: &Path) -> io::Result<Digest> {
-    Ok(digest::copy(File::open(path)?, io::sink())?.0)
 }

@@ -129,7 +129,7 @@ impl Sparse {
     }
 }
 
-fn digits(text: impl AsRef<[u8]>) -> Option<u64> {
+pub(super) fn digits(text: impl AsRef<[u8]>) -> Option<u64> {
     let text = text.as_ref();
     let decimal = !text.is_empty() && text.iter().all(u8::is_ascii_digit);
     std::str::from_utf8(text).ok().filter(|_| decimal)?.parse().ok()

@@ -49,6 +49,19 @@ pub enum Kind {
 }
 
 impl Entry {
+    /// A file of root's that everybody may read.
+    pub fn file(path: impl Into<Vec<u8>>, size: u64) -> Entry {
+        Entry::new(path, Kind::File { size }, 0o644)
+    }
+
+    pub fn directory(path: impl Into<Vec<u8>>) -> Entry {
+        Entry::new(path, Kind::Dir, 0o755)
+    }
+
+    /// An entry of root's.
+    pub fn new(path: impl Into<Vec<u8>>, kind: Kind, mode: u32) -> Entry {
+        Entry { path: path.into(), kind, mode, uid: 0, gid: 0 }
+    }
     /// How many bytes of content follow the header.
     pub fn size(&self) -> u64 {
         match self.kind {

@@ -1,24 +1,27 @@
 //! From the bytes of a layer to a directory on disk.
 
 use std::ffi::OsStr;
-use std::fs::{self, File, Permissions};
+use std::fs::{self, File};
 use std::io::{self, Read};
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
+use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 
-use rustix::fs::{AtFlags, CWD, FileType, Mode, Timespec, Timestamps, XattrFlags};
+use rustix::fs::lsetxattr;
+use rustix::fs::{CWD, FileType, Mode, XattrFlags};
 
 use super::{Entry, Kind, OWNER_XATTR, Owners, ReadError, Reader, make_device};
+use crate::disk::set_mode;
+use crate::disk::set_time;
 
 /// Why a layer cannot become a directory.
 #[derive(Debug, thiserror::Error)]
 pub enum ExtractError {
-    #[error("{path}: {source}", path = path.display())]
+    #[error("{path}: {source}")]
     Io { path: PathBuf, source: io::Error },
     #[error("an archive that is not read as a layer may lead anywhere")]
     NoLayer,
-    #[error("{path} is not empty", path = path.display())]
+    #[error("{path} is not empty")]
     NotEmpty { path: PathBuf },
     #[error(transparent)]
     Read(#[from] ReadError),
@@ -47,9 +50,12 @@ pub fn extract<R: Read>(
     }
     let mut target = Target { root, owners: owners.clone(), dirs: Vec::new() };
     while let Some(entry) = reader.next_entry()? {
-        target.add(&entry, reader)?;
+        let path = root.join(OsStr::from_bytes(&entry.path));
+        target.add(&entry, &path, reader).map_err(at(&path))?;
     }
-    target.finish_dirs()?;
+    for (path, mode) in target.dirs.iter().rev() {
+        set_mode(path, *mode).and_then(|()| set_time(path, (0, 0))).map_err(at(path))?;
+    }
     Ok(target.owners)
 }
 
@@ -62,48 +68,36 @@ struct Target<'a> {
 }
 
 impl Target<'_> {
-    fn add(&mut self, entry: &Entry, data: &mut dyn Read) -> Result<(), ExtractError> {
-        let path = self.root.join(OsStr::from_bytes(&entry.path));
-        self.make_parents(&path)?;
+    /// The reader has seen to it that the parent is a directory of this layer.
+    fn add(&mut self, entry: &Entry, path: &Path, data: &mut dyn Read) -> io::Result<()> {
         match &entry.kind {
-            Kind::Whiteout => return make_node(&path, FileType::CharacterDevice, 0, 0),
-            Kind::Opaque => return make_opaque(&path),
+            Kind::Whiteout => return make_node(path, FileType::CharacterDevice),
+            // Overlayfs is mounted with `userxattr` for everybody, root too.
+            Kind::Opaque => return Ok(lsetxattr(path, "user.overlay.opaque", b"y", XattrFlags::empty())?),
+            // What the target is was settled by its own entry.
             Kind::Hardlink { target } => {
-                let target = self.root.join(OsStr::from_bytes(target));
-                // What the target is was settled by its own entry.
-                return fs::hard_link(target, &path).map_err(at(&path));
+                return fs::hard_link(self.root.join(OsStr::from_bytes(target)), path);
             }
             Kind::Dir => {
-                fs::create_dir(&path).map_err(at(&path))?;
-                self.dirs.push((path.clone(), entry.mode));
+                fs::create_dir(path)?;
+                self.dirs.push((path.to_owned(), entry.mode));
             }
-            Kind::File { .. } => write_file(&path, data)?,
-            Kind::Symlink { target } => {
-                std::os::unix::fs::symlink(OsStr::from_bytes(target), &path).map_err(at(&path))?;
+            Kind::File { .. } => {
+                io::copy(data, &mut File::options().write(true).create_new(true).mode(0o600).open(path)?)?;
             }
-            Kind::Fifo => make_node(&path, FileType::Fifo, 0, 0)?,
-            Kind::Char { .. } | Kind::Block { .. } => make_device(&path, &entry.kind).map_err(at(&path))?,
+            Kind::Symlink { target } => std::os::unix::fs::symlink(OsStr::from_bytes(target), path)?,
+            Kind::Fifo => make_node(path, FileType::Fifo)?,
+            Kind::Char { .. } | Kind::Block { .. } => make_device(path, &entry.kind)?,
         }
-        self.set_owner(&path, entry)?;
+        self.set_owner(path, entry)?;
         // After the owner: changing that clears setuid.
         if !matches!(entry.kind, Kind::Dir | Kind::Symlink { .. }) {
-            set_mode(&path, entry.mode)?;
+            set_mode(path, entry.mode)?;
         }
-        set_time(&path)
+        set_time(path, (0, 0))
     }
 
-    /// Directories that the archive leaves out belong to root and are open to all.
-    fn make_parents(&mut self, path: &Path) -> Result<(), ExtractError> {
-        let Some(parent) = path.parent().filter(|parent| !parent.exists()) else {
-            return Ok(());
-        };
-        self.make_parents(parent)?;
-        fs::create_dir(parent).map_err(at(parent))?;
-        self.dirs.push((parent.to_owned(), 0o755));
-        Ok(())
-    }
-
-    fn set_owner(&mut self, path: &Path, entry: &Entry) -> Result<(), ExtractError> {
+    fn set_owner(&mut self, path: &Path, entry: &Entry) -> io::Result<()> {
         let id = |id: u64| u32::try_from(id).expect("the reader admits only 32-bit ids");
         let owner = (id(entry.uid), id(entry.gid));
         match &mut self.owners {
@@ -111,53 +105,18 @@ impl Target<'_> {
             Owners::Logical { default, .. } if *default == owner => Ok(()),
             Owners::Logical { .. } if !matches!(entry.kind, Kind::Symlink { .. } | Kind::Fifo) => {
                 let value = format!("{}:{}", owner.0, owner.1);
-                rustix::fs::lsetxattr(path, OWNER_XATTR, value.as_bytes(), XattrFlags::empty())
-                    .map_err(io::Error::from)
+                Ok(lsetxattr(path, OWNER_XATTR, value.as_bytes(), XattrFlags::empty())?)
             }
             Owners::Logical { others, .. } => {
                 others.insert(entry.path.clone(), owner);
                 Ok(())
             }
         }
-        .map_err(at(path))
-    }
-
-    fn finish_dirs(&self) -> Result<(), ExtractError> {
-        for (path, mode) in self.dirs.iter().rev() {
-            set_mode(path, *mode)?;
-            set_time(path)?;
-        }
-        Ok(())
     }
 }
 
-fn write_file(path: &Path, data: &mut dyn Read) -> Result<(), ExtractError> {
-    let mut options = File::options();
-    let mut file = options.write(true).create_new(true).mode(0o600).open(path).map_err(at(path))?;
-    io::copy(data, &mut file).map_err(at(path))?;
-    Ok(())
-}
-
-/// Overlayfs is mounted with `userxattr` for everybody, root too.
-fn make_opaque(path: &Path) -> Result<(), ExtractError> {
-    rustix::fs::lsetxattr(path, "user.overlay.opaque", b"y", XattrFlags::empty())
-        .map_err(|error| at(path)(error.into()))
-}
-
-fn make_node(path: &Path, kind: FileType, major: u32, minor: u32) -> Result<(), ExtractError> {
-    let device = rustix::fs::makedev(major, minor);
-    rustix::fs::mknodat(CWD, path, kind, Mode::RUSR, device).map_err(|error| at(path)(error.into()))
-}
-
-fn set_mode(path: &Path, mode: u32) -> Result<(), ExtractError> {
-    fs::set_permissions(path, Permissions::from_mode(mode)).map_err(at(path))
-}
-
-fn set_time(path: &Path) -> Result<(), ExtractError> {
-    let zero = Timespec { tv_sec: 0, tv_nsec: 0 };
-    let times = Timestamps { last_access: zero, last_modification: zero };
-    rustix::fs::utimensat(CWD, path, &times, AtFlags::SYMLINK_NOFOLLOW)
-        .map_err(|error| at(path)(error.into()))
+fn make_node(path: &Path, kind: FileType) -> io::Result<()> {
+    Ok(rustix::fs::mknodat(CWD, path, kind, Mode::RUSR, 0)?)
 }
 
 fn at(path: &Path) -> impl FnOnce(io::Error) -> ExtractError + '_ {

@@ -6,6 +6,7 @@
 //! names lose their non-ASCII bytes and are cut, numbers become 0.
 
 use super::{BLOCK, Entry, Kind, OPAQUE, WHITEOUT};
+use crate::path;
 
 const NAME: usize = 100;
 const PREFIX: usize = 155;
@@ -51,7 +52,7 @@ fn stored_name(entry: &Entry) -> Vec<u8> {
         Kind::Dir => [&entry.path, b"/".as_slice()].concat(),
         Kind::Opaque => [&entry.path, b"/".as_slice(), OPAQUE].concat(),
         Kind::Whiteout => {
-            let start = entry.path.iter().rposition(|byte| *byte == b'/').map_or(0, |at| at + 1);
+            let start = entry.path.len() - path::split(&entry.path).1.len();
             [&entry.path[..start], WHITEOUT, &entry.path[start..]].concat()
         }
         _ => entry.path.clone(),
@@ -102,7 +103,7 @@ fn record(key: &str, value: &[u8]) -> Vec<u8> {
 
 /// The header of the records: named `DIRECTORY/PaxHeaders.0/FILE`.
 fn pax_header(name: &[u8], size: u64) -> [u8; BLOCK] {
-    let file = name.iter().rposition(|byte| *byte == b'/').map_or(0, |at| at + 1);
+    let file = name.len() - path::split(name).1.len();
     let mut full = [&name[..file], b"PaxHeaders.0/", &name[file..]].concat();
     full.retain(u8::is_ascii);
     full.truncate(NAME);

@@ -3,8 +3,10 @@
 use std::io::{self, Read};
 
 use super::archive::{self, Records, Sparse};
-use super::rules::{Rules, lossy};
+use super::rules::Rules;
 use super::{BLOCK, Entry, Kind, OPAQUE, Violation, WHITEOUT, header, is_aufs_record};
+use crate::path;
+use crate::text::lossy;
 
 /// Longest set of PAX records or GNU long name, in bytes; as in Go.
 const MAX_RECORDS: u64 = 1 << 20;
@@ -25,13 +27,7 @@ pub enum Strictness {
 #[derive(Debug, thiserror::Error)]
 pub enum ReadError {
     #[error("entry at byte {offset}: {problem}")]
-    Header { offset: u64, problem: &'static str },
-    #[error("entry at byte {offset}: {field} {value:?} is not a number in the valid range")]
-    Number { offset: u64, field: &'static str, value: String },
-    #[error("entry at byte {offset}: entries of type {kind:?} are not accepted")]
-    Type { offset: u64, kind: char },
-    #[error("entry at byte {offset}: the record {key:?} is not accepted")]
-    Record { offset: u64, key: String },
+    Header { offset: u64, problem: String },
     #[error("{path}: the header is not canonical")]
     NotCanonical { path: String },
     #[error(transparent)]
@@ -87,11 +83,10 @@ impl<R: Read + io::Seek> Reader<io::BufReader<R>> {
 
 impl<R: Read> Reader<R> {
     pub fn new(source: R, accept: Strictness) -> Reader<R> {
-        let rules = Rules::new(accept == Strictness::Canonical);
         Reader {
             source,
             accept,
-            rules,
+            rules: Rules::new(accept == Strictness::Canonical),
             offset: 0,
             left: 0,
             padding: 0,
@@ -114,6 +109,11 @@ impl<R: Read> Reader<R> {
     /// Whether file capabilities were among the skipped attributes.
     pub fn had_capabilities(&self) -> bool {
         self.had_capabilities
+    }
+
+    /// How many bytes have been read. Right after [`Reader::next_entry`], that is where the entry's data begins.
+    pub fn offset(&self) -> u64 {
+        self.offset
     }
 
     /// Whether entries keep the rules of layers, so that no name leads through a link.
@@ -188,7 +188,7 @@ impl<R: Read> Reader<R> {
                 _ => return self.entry(&block, &records),
             };
             if archive_only && self.accept != Strictness::Archive {
-                return Err(ReadError::Type { offset: self.start, kind: block[156] as char });
+                return Err(self.wrong_type(block[156]));
             }
             let data = self.special(&block)?;
             match key {
@@ -198,8 +198,7 @@ impl<R: Read> Reader<R> {
                 None if records.is_empty() => records = self.parse_records(&data)?,
                 None => return Err(self.problem("two sets of records")),
                 Some(key) => {
-                    let end = data.iter().position(|byte| *byte == 0).unwrap_or(data.len());
-                    if records.insert(key.to_owned(), data[..end].to_vec()).is_some() {
+                    if records.insert(key.to_owned(), text(&data).to_vec()).is_some() {
                         return Err(self.problem("two long names"));
                     }
                 }
@@ -285,9 +284,7 @@ impl<R: Read> Reader<R> {
             b'4' => Kind::Block { major: device(329)?, minor: device(337)? },
             b'5' => Kind::Dir,
             b'6' => Kind::Fifo,
-            other => {
-                return Err(ReadError::Type { offset: self.start, kind: other as char });
-            }
+            other => return Err(self.wrong_type(other)),
         };
         // Some readers skip that many bytes and others read them as the next header, which hides entries.
         if size != 0 && !matches!(kind, Kind::File { .. }) && self.accept != Strictness::Archive {
@@ -303,13 +300,8 @@ impl<R: Read> Reader<R> {
         let Some(record) = records.get(key) else {
             return Ok(in_field);
         };
-        let refuse = || ReadError::Number { offset: self.start, field: key, value: lossy(record) };
-        let decimal = record.iter().all(u8::is_ascii_digit);
-        let number: u64 = std::str::from_utf8(record)
-            .ok()
-            .filter(|_| decimal)
-            .and_then(|digits| digits.parse().ok())
-            .ok_or_else(refuse)?;
+        let refuse = || self.wrong_number(key, record);
+        let number = archive::digits(record).ok_or_else(refuse)?;
         // Two lengths hide files from one reader or the other, whoever wrote the archive.
         let tolerated = self.accept == Strictness::Archive && key != "size";
         if in_field != number && in_field != 0 && !tolerated {
@@ -318,22 +310,15 @@ impl<R: Read> Reader<R> {
         if i64::try_from(number).is_err() { Err(refuse()) } else { Ok(number) }
     }
 
-    fn octal(&self, name: &'static str, field: &[u8]) -> Result<u64, ReadError> {
-        let refuse = || ReadError::Number { offset: self.start, field: name, value: lossy(field) };
+    fn octal(&self, name: &str, field: &[u8]) -> Result<u64, ReadError> {
         // The high bit marks GNU tar's base-256 numbers, which POSIX does not have.
-        if field[0] & 0x80 != 0 {
-            let binary = (self.accept == Strictness::Archive).then(|| base_256(field)).flatten();
-            return binary.ok_or_else(refuse);
-        }
-        let end = field.iter().position(|byte| *byte == 0).unwrap_or(field.len());
-        if field[end..].iter().any(|byte| *byte != 0 && *byte != b' ') {
-            return Err(refuse());
-        }
-        let digits = field[..end].trim_ascii();
-        digits.iter().try_fold(0u64, |number, digit| match digit {
-            b'0'..=b'7' => Ok(number << 3 | u64::from(digit - b'0')),
-            _ => Err(refuse()),
-        })
+        let number = if field[0] & 0x80 != 0 {
+            base_256(field).filter(|_| self.accept == Strictness::Archive)
+        } else {
+            let digits = text(field);
+            base_8(digits).filter(|_| field[digits.len()..].iter().all(|byte| matches!(byte, 0 | b' ')))
+        };
+        number.ok_or_else(|| self.wrong_number(name, field))
     }
 
     fn check_seal(&self, block: &Block) -> Result<(), ReadError> {
@@ -367,18 +352,8 @@ impl<R: Read> Reader<R> {
 
     fn parse_records(&self, mut data: &[u8]) -> Result<Records, ReadError> {
         let mut records = Records::new();
-        let malformed = || self.problem("malformed records");
         while !data.is_empty() {
-            let space = data.iter().position(|byte| *byte == b' ').ok_or_else(malformed)?;
-            let digits = std::str::from_utf8(&data[..space]).map_err(|_| malformed())?;
-            let canonical = digits.bytes().all(|byte| byte.is_ascii_digit());
-            let length: usize = digits.parse().map_err(|_| malformed())?;
-            let whole = data.get(..length).filter(|_| canonical && !digits.starts_with('0'));
-            let record = whole.and_then(|whole| whole.get(space + 1..)).ok_or_else(malformed)?;
-            let record = record.strip_suffix(b"\n").ok_or_else(malformed)?;
-            let equals = record.iter().position(|byte| *byte == b'=').ok_or_else(malformed)?;
-            let key = std::str::from_utf8(&record[..equals]).map_err(|_| malformed())?;
-            let value = &record[equals + 1..];
+            let (key, value, length) = first_record(data).ok_or_else(|| self.problem("malformed records"))?;
             self.check_record(key, value)?;
             if records.insert(key.to_owned(), value.to_vec()).is_some() {
                 return Err(self.problem("a duplicate record"));
@@ -399,7 +374,7 @@ impl<R: Read> Reader<R> {
             Strictness::Archive => !decisive || self.is_foreign,
         };
         if !accepted {
-            return Err(ReadError::Record { offset: self.start, key: key.to_owned() });
+            return Err(self.problem(format!("the record {key:?} is not accepted")));
         }
         if known && (value.is_empty() || value.contains(&0)) {
             return Err(self.problem("an empty record or one with a NUL byte"));
@@ -509,8 +484,16 @@ impl<R: Read> Reader<R> {
         Ok(())
     }
 
-    fn problem(&self, problem: &'static str) -> ReadError {
-        ReadError::Header { offset: self.start, problem }
+    fn problem(&self, problem: impl Into<String>) -> ReadError {
+        ReadError::Header { offset: self.start, problem: problem.into() }
+    }
+
+    fn wrong_type(&self, kind: u8) -> ReadError {
+        self.problem(format!("entries of type {:?} are not accepted", kind as char))
+    }
+
+    fn wrong_number(&self, name: &str, field: &[u8]) -> ReadError {
+        self.problem(format!("{name} {:?} is not a number in the valid range", lossy(field)))
     }
 }
 
@@ -550,12 +533,24 @@ impl<R: Read> Read for Data<'_, R> {
 /// Whether a block can be the header of an entry: its checksum is right. Old tars had
 /// no magic, so nothing else decides whether a file is an archive.
 pub fn is_header(block: &[u8; BLOCK]) -> bool {
-    let digits = text(&block[148..156]).trim_ascii();
-    let stated = digits.iter().try_fold(0u64, |number, digit| match digit {
-        b'0'..=b'7' => Some(number << 3 | u64::from(digit - b'0')),
-        _ => None,
-    });
-    !digits.is_empty() && stated == Some(seal(block))
+    base_8(text(&block[148..156])) == Some(seal(block))
+}
+
+/// The key, value and length of the `LENGTH KEY=VALUE\n` that `data` begins with.
+fn first_record(data: &[u8]) -> Option<(&str, &[u8], usize)> {
+    let space = data.iter().position(|byte| *byte == b' ')?;
+    let length = usize::try_from(archive::digits(&data[..space])?).ok().filter(|_| data[0] != b'0')?;
+    let record = data.get(space + 1..length)?.strip_suffix(b"\n")?;
+    let equals = record.iter().position(|byte| *byte == b'=')?;
+    Some((str::from_utf8(&record[..equals]).ok()?, &record[equals + 1..], length))
+}
+
+/// Octal digits, perhaps between blanks.
+fn base_8(digits: &[u8]) -> Option<u64> {
+    digits
+        .trim_ascii()
+        .iter()
+        .try_fold(0, |number, digit| Some(number << 3 | u64::from(char::from(*digit).to_digit(8)?)))
 }
 
 /// The sum of a header's bytes, its checksum taken as blanks.
@@ -578,7 +573,7 @@ fn base_256(field: &[u8]) -> Option<u64> {
 
 /// Turns the marker file of a deletion into the deletion.
 fn deletion(name: Vec<u8>, kind: Kind, may_be_link: bool) -> (Vec<u8>, Kind) {
-    let start = name.iter().rposition(|byte| *byte == b'/').map_or(0, |at| at + 1);
+    let start = name.len() - path::split(&name).1.len();
     let is_empty = kind == (Kind::File { size: 0 }) || may_be_link && matches!(kind, Kind::Hardlink { .. });
     if !is_empty || !name[start..].starts_with(WHITEOUT) {
         // A marker that is anything else is refused with its name, as a path.

@@ -3,30 +3,23 @@
 use std::cmp::Ordering;
 use std::collections::HashMap;
 
-use super::{BadPath, Entry, Kind, check_path, order};
+use super::{Entry, Kind, check_path, order};
+use crate::text::lossy;
 
 /// A rule of layers that an entry breaks.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Violation {
-    #[error("{path}: the path {reason}")]
-    Path { path: String, reason: BadPath },
-    #[error("{path}: out of order after {last}")]
-    Order { path: String, last: String },
-    #[error("{path}: comes twice")]
-    Duplicate { path: String },
-    #[error("{path}: its parent is not a directory in this layer")]
-    Parent { path: String },
-    #[error("{path}: mode {mode:o} has bits beyond 7777")]
-    Mode { path: String, mode: u32 },
-    #[error("{path}: {id} is not a user or group id")]
-    Id { path: String, id: u64 },
-    #[error("{path}: hard link to {target}, which is not an earlier file of this layer")]
-    Hardlink { path: String, target: String },
-    #[error("{path}: a symbolic link to nothing, to a NUL byte, or to more than 4095 bytes")]
-    Symlink { path: String },
-    #[error("{path}: device number {number} needs more than seven octal digits")]
-    Device { path: String, number: u32 },
+#[error("{path}: {rule}")]
+pub struct Violation {
+    path: String,
+    rule: String,
 }
+
+fn broken(entry: &Entry, rule: impl Into<String>) -> Result<(), Violation> {
+    Err(Violation { path: lossy(&entry.path), rule: rule.into() })
+}
+
+const TWICE: &str = "comes twice";
+const NO_PARENT: &str = "its parent is not a directory in this layer";
 
 /// Checks entries one by one, remembering those that came before.
 pub(super) struct Rules {
@@ -51,24 +44,23 @@ impl Rules {
 
     /// What must hold for an entry whatever came before.
     pub(super) fn check(entry: &Entry) -> Result<(), Violation> {
-        let path = || lossy(&entry.path);
-        check_path(&entry.path).map_err(|reason| Violation::Path { path: path(), reason })?;
+        check_path(&entry.path).or_else(|reason| broken(entry, format!("the path {reason}")))?;
         if entry.mode > 0o7777 {
-            return Err(Violation::Mode { path: path(), mode: entry.mode });
+            return broken(entry, format!("mode {:o} has bits beyond 7777", entry.mode));
         }
         // The largest value means "leave it alone" to the kernel.
         if let Some(id) = [entry.uid, entry.gid].into_iter().find(|id| *id >= u32::MAX.into()) {
-            return Err(Violation::Id { path: path(), id });
+            return broken(entry, format!("{id} is not a user or group id"));
         }
         match &entry.kind {
             Kind::Symlink { target } if target.is_empty() || target.contains(&0) || target.len() > 4095 => {
-                Err(Violation::Symlink { path: path() })
+                broken(entry, "a symbolic link to nothing, to a NUL byte, or to more than 4095 bytes")
             }
-            Kind::Char { major, minor } | Kind::Block { major, minor } => {
-                match [*major, *minor].into_iter().find(|number| *number > 0o7777777) {
-                    Some(number) => Err(Violation::Device { path: path(), number }),
-                    None => Ok(()),
-                }
+            Kind::Char { major, minor } | Kind::Block { major, minor } if *major.max(minor) > 0o7777777 => {
+                broken(
+                    entry,
+                    format!("device number {} needs more than seven octal digits", major.max(minor)),
+                )
             }
             _ => Ok(()),
         }
@@ -77,12 +69,15 @@ impl Rules {
     /// Accepts `entry` as the next one, or says which rule it breaks.
     pub(super) fn admit(&mut self, entry: &Entry) -> Result<(), Violation> {
         Self::check(entry)?;
-        let path = || lossy(&entry.path);
         // Any other target could be a file outside the layer, which unpacking would then bring into the image.
         if let Kind::Hardlink { target } = &entry.kind
             && self.seen.get(target) != Some(&Seen::Other)
         {
-            return Err(Violation::Hardlink { path: path(), target: lossy(target) });
+            let target = lossy(target);
+            return broken(
+                entry,
+                format!("hard link to {target}, which is not an earlier file of this layer"),
+            );
         }
         if entry.kind == Kind::Opaque {
             return self.admit_opaque(entry);
@@ -95,10 +90,10 @@ impl Rules {
         };
         // A second entry could replace a checked directory with a link, and readers differ in which one wins.
         if self.seen.insert(entry.path.clone(), seen).is_some() {
-            return Err(Violation::Duplicate { path: path() });
+            return broken(entry, TWICE);
         }
         if self.ordered && order(&self.last, &entry.path) != Ordering::Less {
-            return Err(Violation::Order { path: path(), last: lossy(&self.last) });
+            return broken(entry, format!("out of order after {}", lossy(&self.last)));
         }
         self.last.clone_from(&entry.path);
         Ok(())
@@ -106,32 +101,25 @@ impl Rules {
 
     /// Stops the classic escape from a tar archive: a link `a` that points outside, followed by a file `a/b`.
     fn check_parent(&self, entry: &Entry) -> Result<(), Violation> {
-        let Some(slash) = entry.path.iter().rposition(|byte| *byte == b'/') else {
-            return Ok(());
-        };
-        match self.seen.get(&entry.path[..slash]) {
-            Some(Seen::Dir | Seen::OpaqueDir) => Ok(()),
-            _ => Err(Violation::Parent { path: lossy(&entry.path) }),
-        }
+        let (parent, _) = crate::path::split(&entry.path);
+        let is_directory =
+            parent.is_empty() || matches!(self.seen.get(parent), Some(Seen::Dir | Seen::OpaqueDir));
+        if is_directory { Ok(()) } else { broken(entry, NO_PARENT) }
     }
 
     /// The marker belongs to a directory that has come; in order, it comes first in it.
     fn admit_opaque(&mut self, entry: &Entry) -> Result<(), Violation> {
-        let path = lossy(&entry.path);
         let misplaced = self.ordered && self.last != entry.path;
         match self.seen.get_mut(&entry.path) {
-            Some(Seen::Dir) if misplaced => Err(Violation::Order { path, last: lossy(&self.last) }),
+            Some(Seen::Dir) if misplaced => {
+                broken(entry, format!("out of order after {}", lossy(&self.last)))
+            }
             Some(seen @ Seen::Dir) => {
                 *seen = Seen::OpaqueDir;
                 Ok(())
             }
-            Some(Seen::OpaqueDir) => Err(Violation::Duplicate { path }),
-            _ => Err(Violation::Parent { path }),
+            Some(Seen::OpaqueDir) => broken(entry, TWICE),
+            _ => broken(entry, NO_PARENT),
         }
     }
-}
-
-/// A path as a message shows it.
-pub(super) fn lossy(path: &[u8]) -> String {
-    String::from_utf8_lossy(path).into_owned()
 }

@@ -1,14 +1,15 @@
 //! From a directory on disk to the bytes of a layer.
 
 use std::collections::{BTreeMap, HashMap};
-use std::ffi::OsString;
 use std::fs::{self, File, Metadata};
 use std::io::{self, Write};
 use std::os::unix::ffi::{OsStrExt, OsStringExt};
-use std::os::unix::fs::{FileTypeExt, MetadataExt, PermissionsExt};
+use std::os::unix::fs::{FileTypeExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use super::{DEVICE_XATTR, Entry, Kind, WriteError, Writer, read_device};
+use crate::disk::set_mode;
+use crate::text::lossy;
 
 /// Extended attribute that holds the logical owner `uid:gid` of a file or directory in
 /// a store of an ordinary user.
@@ -28,14 +29,13 @@ pub enum Owners {
 /// Why a directory cannot become a layer.
 #[derive(Debug, thiserror::Error)]
 pub enum WalkError {
-    #[error("{path}: {source}", path = path.display())]
+    #[error("{path}: {source}")]
     Io { path: PathBuf, source: io::Error },
-    #[error("{path}: has the extended attribute {name}, which layers cannot carry",
-        path = path.display())]
+    #[error("{path}: has the extended attribute {name}, which layers cannot carry")]
     Xattr { path: PathBuf, name: String },
-    #[error("{path}: {OWNER_XATTR} is {value:?} instead of `uid:gid`", path = path.display())]
+    #[error("{path}: {OWNER_XATTR} is {value:?} instead of `uid:gid`")]
     Owner { path: PathBuf, value: String },
-    #[error("{path}: an opaque directory has no canonical form in a layer", path = path.display())]
+    #[error("{path}: an opaque directory has no canonical form in a layer")]
     Opaque { path: PathBuf },
     #[error(transparent)]
     Write(#[from] WriteError),
@@ -80,9 +80,8 @@ struct Walk<'a, W: Write> {
 
 impl<W: Write> Walk<'_, W> {
     fn children(&mut self, dir: &Path, prefix: &[u8]) -> Result<(), WalkError> {
-        for name in self.names(dir)? {
-            let disk = dir.join(&name);
-            let path = [prefix, name.as_bytes()].concat();
+        for disk in crate::disk::list(dir).map_err(at(dir))? {
+            let path = [prefix, disk.file_name().unwrap_or_default().as_bytes()].concat();
             let meta = fs::symlink_metadata(&disk).map_err(at(&disk))?;
             if meta.file_type().is_socket() {
                 continue;
@@ -105,9 +104,7 @@ impl<W: Write> Walk<'_, W> {
         if *self.owners == Owners::Disk || meta.mode() & needed == needed {
             return self.write(disk, path, meta);
         }
-        let mut lent = meta.permissions();
-        lent.set_mode(lent.mode() | needed);
-        fs::set_permissions(disk, lent).map_err(at(disk))?;
+        set_mode(disk, meta.mode() | needed).map_err(at(disk))?;
         let written = self.write(disk, path, meta);
         fs::set_permissions(disk, meta.permissions()).map_err(at(disk))?;
         written
@@ -126,7 +123,7 @@ impl<W: Write> Walk<'_, W> {
             self.writer.append(&entry, &mut file)?;
         }
         if opaque {
-            let mark = Entry { path: entry.path.clone(), kind: Kind::Opaque, mode: 0, uid: 0, gid: 0 };
+            let mark = Entry::new(entry.path.clone(), Kind::Opaque, 0);
             self.writer.append(&mark, &mut io::empty())?;
         }
         if meta.is_dir() {
@@ -135,19 +132,11 @@ impl<W: Write> Walk<'_, W> {
         Ok(())
     }
 
-    fn names(&self, dir: &Path) -> Result<Vec<OsString>, WalkError> {
-        let listed = fs::read_dir(dir).map_err(at(dir))?;
-        let names: io::Result<Vec<_>> = listed.map(|entry| Ok(entry?.file_name())).collect();
-        let mut names = names.map_err(at(dir))?;
-        names.sort_by(|a, b| a.as_bytes().cmp(b.as_bytes()));
-        Ok(names)
-    }
-
     /// The entry, and whether it is an opaque directory.
     fn entry(&mut self, disk: &Path, path: Vec<u8>, meta: &Metadata) -> Result<(Entry, bool), WalkError> {
         let kind = self.kind(disk, &path, meta)?;
         if kind == Kind::Whiteout {
-            return Ok((Entry { path, kind, mode: 0, uid: 0, gid: 0 }, false));
+            return Ok((Entry::new(path, kind, 0), false));
         }
         // Root's files have no attribute that matters outside a layer, and to ask takes time.
         let ask = self.layer || *self.owners != Owners::Disk || meta.is_dir();
@@ -175,7 +164,7 @@ impl<W: Write> Walk<'_, W> {
         };
         let (mut owner, mut opaque) = (None, false);
         for name in list[..used].split(|byte| *byte == 0).filter(|name| !name.is_empty()) {
-            let name = String::from_utf8_lossy(name);
+            let name = lossy(name);
             match &*name {
                 OWNER_XATTR => owner = Some(read_owner(disk)?),
                 "trusted.overlay.opaque" | "user.overlay.opaque" if self.layer => {
@@ -185,7 +174,7 @@ impl<W: Write> Walk<'_, W> {
                 "security.selinux" | DEVICE_XATTR => {}
                 _ if name.starts_with("trusted.overlay.") || name.starts_with("user.overlay.") => {}
                 _ if self.layer => {
-                    return Err(WalkError::Xattr { path: disk.to_owned(), name: name.into_owned() });
+                    return Err(WalkError::Xattr { path: disk.to_owned(), name });
                 }
                 _ => {}
             }
@@ -224,10 +213,14 @@ fn read_owner(disk: &Path) -> Result<(u32, u32), WalkError> {
     let mut value = [0; 32];
     let used =
         rustix::fs::lgetxattr(disk, OWNER_XATTR, &mut value).map_err(|error| at(disk)(error.into()))?;
-    let text = String::from_utf8_lossy(&value[..used]);
-    text.split_once(':')
-        .and_then(|(uid, gid)| Some((uid.parse().ok()?, gid.parse().ok()?)))
-        .ok_or_else(|| WalkError::Owner { path: disk.to_owned(), value: text.into_owned() })
+    parse_owner(&value[..used])
+        .ok_or_else(|| WalkError::Owner { path: disk.to_owned(), value: lossy(&value[..used]) })
+}
+
+/// Reads `uid:gid`.
+pub fn parse_owner(text: &[u8]) -> Option<(u32, u32)> {
+    let (uid, gid) = str::from_utf8(text).ok()?.split_once(':')?;
+    Some((uid.parse().ok()?, gid.parse().ok()?))
 }
 
 fn at(path: &Path) -> impl FnOnce(io::Error) -> WalkError + '_ {

@@ -2,8 +2,9 @@
 
 use std::io::{self, Read, Write};
 
-use super::rules::{Rules, lossy};
+use super::rules::Rules;
 use super::{BLOCK, BUFFER, Entry, Violation, header};
+use crate::text::lossy;
 
 /// Writes entries in canonical order and refuses every other.
 ///

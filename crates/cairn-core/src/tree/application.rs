@@ -8,11 +8,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use super::load::invalid;
 use super::load::{self, at};
 use super::{Error, FileEntry, FileKind, Name, Package, Reach, StatCache, Tree, read_text};
 use crate::containerfile::ignore::Patterns;
 use crate::containerfile::{self, Recipe};
 use crate::digest::Digest;
+use crate::disk::entries;
 use crate::image::{Config, Date};
 use crate::path::clean;
 use crate::plan::{self, CopyFrom, ImageRef, Needs, Op, Plan};
@@ -76,9 +78,12 @@ pub fn log_name(dir: &Path) -> Name {
 
 /// Whether `dir` is a package tree. Many applications have a directory `packages` too.
 pub fn is_tree(dir: &Path) -> bool {
-    let list = |dir: PathBuf| fs::read_dir(dir).into_iter().flatten().flatten().map(|entry| entry.path());
-    let has_package =
-        || list(dir.join("packages")).flat_map(list).any(|package| package.join(super::RECIPE).exists());
+    let has_package = || {
+        entries(dir.join("packages"))
+            .iter()
+            .flat_map(entries)
+            .any(|package| package.join(super::RECIPE).exists())
+    };
     dir.join("packages").is_dir()
         && (dockerfile(dir).is_none() && !dir.join(SETTINGS).exists() || has_package())
 }
@@ -87,10 +92,10 @@ pub fn is_tree(dir: &Path) -> bool {
 pub fn read_dockerfile(path: &Path) -> Result<String, Error> {
     let meta = fs::metadata(path).map_err(at(path))?;
     if !meta.is_file() || meta.len() > containerfile::MAX_SIZE as u64 {
-        return Err(Error::Entry { path: path.to_owned(), what: "not a regular file of at most 4 MiB" });
+        return Err(invalid(path, "not a regular file of at most 4 MiB"));
     }
     let bytes = fs::read(path).map_err(at(path))?;
-    Ok(text::utf8(&bytes).map_err(|why| Error::Text { path: path.to_owned(), why })?.to_owned())
+    Ok(text::utf8(&bytes).map_err(|why| invalid(path, why))?.to_owned())
 }
 
 /// The files in `dir` that record and sign its image, and so cannot be among its inputs.
@@ -108,7 +113,7 @@ pub fn records(dir: &Path) -> Vec<&'static str> {
 /// What `--build-context NAME=DIRECTORY` provides: all files that the directory's own ignore file leaves.
 pub fn named_context(dir: &Path, cache: &StatCache) -> Result<Vec<FileEntry>, Error> {
     let (path, text) = load::ignore_text(dir)?.unwrap_or_default();
-    let hidden = Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path, bad })?;
+    let hidden = Patterns::ignore_file(&text).map_err(|bad| invalid(&path, bad))?;
     load::context(dir, &hidden, Some(&Reach::new(["/"])), cache)
 }
 
@@ -120,11 +125,10 @@ impl Tree {
         cache: &StatCache,
     ) -> Result<Tree, Error> {
         let Selection { name, dir, target, args, locks, date, outputs } = selection;
-        let invalid = |error| Error::Recipe(Box::new(error));
         if let Some(target) = &target {
-            recipe.stages.truncate(plan::stage_index(&recipe, target).map_err(invalid)? + 1);
+            recipe.stages.truncate(plan::stage_index(&recipe, target)? + 1);
         }
-        let (plan, mut reach) = outline(&recipe, &args).map_err(invalid)?;
+        let (plan, mut reach) = outline(&recipe, &args)?;
         reach.add(locks.values());
         let mut application = Application::read(&dir, Path::new(&recipe.path), &reach, locks, outputs)?;
         let mut files = load::context(&dir, &application.hidden, Some(&reach), cache)?;
@@ -141,10 +145,8 @@ impl Tree {
         }
         application.target_pins = target_pins(&recipe, &plan);
         let path = Path::new(&recipe.path);
-        let containerfile = FileEntry {
-            path: path.strip_prefix(&dir).unwrap_or(path).display().to_string(),
-            kind: FileKind::File { digest: Digest::of(recipe.text.as_bytes()), executable: false },
-        };
+        let containerfile =
+            FileEntry::of_text(&path.strip_prefix(&dir).unwrap_or(path).to_string_lossy(), &recipe.text);
         let mut settings = vec![format!("application stage {}", recipe.stages.len() - 1)];
         settings.extend(recipe.contexts.iter().map(|(name, image)| format!("context {name} {image}")));
         if let Some(epoch) = args.get("SOURCE_DATE_EPOCH").filter(|epoch| *epoch != "0") {
@@ -194,8 +196,7 @@ impl Application {
             Some(text) => (file.with_file_name(own), text),
             None => load::ignore_text(dir)?.unwrap_or((dir.join(".dockerignore"), String::new())),
         };
-        let parse =
-            |text: &str| Patterns::ignore_file(text).map_err(|bad| Error::Ignore { path: path.clone(), bad });
+        let parse = |text: &str| Patterns::ignore_file(text).map_err(|bad| invalid(&path, bad));
         let mut unlisted: Vec<String> = records(dir).into_iter().map(str::to_owned).collect();
         unlisted.extend(outputs.into_iter().filter(|path| !reach.spells_out(path)));
         let patterns: Vec<String> = unlisted.iter().map(|path| literal_pattern(path)).collect();

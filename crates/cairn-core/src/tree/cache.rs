@@ -19,14 +19,15 @@
 //! cairn stands in the first line: another one may need something else.
 
 use std::collections::{BTreeSet, HashMap};
-use std::fs::{self, File, Metadata};
-use std::io::{self, Write};
+use std::fs::{self, Metadata};
+use std::io::{self};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use crate::atomic;
 use crate::containerfile::Span;
 use crate::digest::{self, Digest};
 use crate::plan::{Needs, Source, parse_image};
@@ -40,28 +41,15 @@ const MAX_ENTRIES: usize = 500_000;
 
 const HEAD: &str = concat!("cairn-stat-cache 2 ", env!("CARGO_PKG_VERSION"), "\n");
 
-/// What identifies one state of a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Stamp {
-    size: u64,
-    mtime: i64,
-    ctime: i64,
-    inode: u64,
-    device: u64,
-}
+/// What identifies one state of a file: its size, its two times, its inode and its device.
+type Stamp = [i128; 5];
 
-impl Stamp {
-    fn of(meta: &Metadata) -> Self {
-        let nanoseconds =
-            |seconds: i64, rest: i64| seconds.saturating_mul(1_000_000_000).saturating_add(rest);
-        Self {
-            size: meta.size(),
-            mtime: nanoseconds(meta.mtime(), meta.mtime_nsec()),
-            ctime: nanoseconds(meta.ctime(), meta.ctime_nsec()),
-            inode: meta.ino(),
-            device: meta.dev(),
-        }
-    }
+fn stamp(meta: &Metadata) -> Stamp {
+    let nanoseconds =
+        |seconds: i64, rest: i64| i128::from(seconds.saturating_mul(1_000_000_000).saturating_add(rest));
+    let (mtime, ctime) =
+        (nanoseconds(meta.mtime(), meta.mtime_nsec()), nanoseconds(meta.ctime(), meta.ctime_nsec()));
+    [meta.size().into(), mtime, ctime, meta.ino().into(), meta.dev().into()]
 }
 
 /// The digests of a recipe's text and of the arguments it was planned with.
@@ -84,7 +72,7 @@ struct Entries {
 #[derive(Debug, Default)]
 pub struct StatCache {
     /// Nanoseconds since 1970 when this process began; without it nothing new is kept.
-    now: Option<i64>,
+    now: Option<i128>,
     known: Entries,
     fresh: Mutex<Entries>,
     /// The tree that is being read.
@@ -101,7 +89,7 @@ impl StatCache {
     /// the time before any file of the tree is looked at.
     pub fn read(path: &Path, now: SystemTime) -> Self {
         let known = fs::read(path).ok().and_then(|bytes| decode(&bytes)).unwrap_or_default();
-        let now = now.duration_since(UNIX_EPOCH).ok().map(|since| since.as_nanos() as i64);
+        let now = now.duration_since(UNIX_EPOCH).ok().map(|since| since.as_nanos() as i128);
         Self { now, known, ..Self::default() }
     }
 
@@ -121,7 +109,7 @@ impl StatCache {
         }
         all.files.extend(fresh.files);
         all.recipes.extend(fresh.recipes);
-        replace(path, &all)
+        atomic::replace(path, &encode(&all))
     }
 
     /// The package trees whose files the cache at `path` knows.
@@ -136,7 +124,7 @@ impl StatCache {
         let packages: Vec<PathBuf> = trees.iter().map(|tree| tree.join("packages")).collect();
         known.files.retain(|file, _| packages.iter().any(|packages| file.starts_with(packages)));
         known.recipes.clear();
-        replace(path, &known)
+        atomic::replace(path, &encode(&known))
     }
 
     /// The digest of the file at `path`, whose state is `meta`.
@@ -146,21 +134,21 @@ impl StatCache {
         {
             let _ = self.tree.set(tree.to_owned());
         }
-        let stamp = Stamp::of(meta);
+        let before @ [_, _, ctime, ..] = stamp(meta);
         if let Some((known, digest)) = self.known.files.get(path)
-            && *known == stamp
+            && *known == before
         {
             return Ok(*digest);
         }
-        let (digest, _) = digest::copy(File::open(path)?, io::sink())?;
+        let digest = digest::file(path)?;
         // What changed while it was read is not remembered.
-        let unchanged = Stamp::of(&fs::symlink_metadata(path)?) == stamp;
-        let settled = self.now.is_some_and(|now| stamp.ctime.saturating_add(SETTLED.as_nanos() as i64) < now);
+        let unchanged = stamp(&fs::symlink_metadata(path)?) == before;
+        let settled = self.now.is_some_and(|now| ctime + (SETTLED.as_nanos() as i128) < now);
         if unchanged
             && settled
             && let Ok(mut fresh) = self.fresh.lock()
         {
-            fresh.files.insert(path.to_owned(), (stamp, digest));
+            fresh.files.insert(path.to_owned(), (before, digest));
         }
         Ok(digest)
     }
@@ -180,12 +168,6 @@ impl StatCache {
     }
 }
 
-fn replace(path: &Path, all: &Entries) -> io::Result<()> {
-    let temporary = path.with_extension(format!("{}.tmp", std::process::id()));
-    File::create(&temporary)?.write_all(&encode(all))?;
-    fs::rename(&temporary, path)
-}
-
 /// The tree of a file `packages/GROUP/NAME/Containerfile`.
 fn tree_of(file: &Path) -> Option<&Path> {
     let packages = file.ancestors().nth(3).filter(|_| file.ends_with("Containerfile"))?;
@@ -196,8 +178,7 @@ fn encode(all: &Entries) -> Vec<u8> {
     let mut out = HEAD.as_bytes().to_vec();
     let mut files: Vec<_> = all.files.iter().collect();
     files.sort_by_key(|(path, _)| *path);
-    for (path, (stamp, digest)) in files {
-        let Stamp { size, mtime, ctime, inode, device } = stamp;
+    for (path, ([size, mtime, ctime, inode, device], digest)) in files {
         out.extend(format!("f {size} {mtime} {ctime} {inode} {device} {} ", digest.hex()).bytes());
         out.extend(path.as_os_str().as_bytes());
         out.push(0);
@@ -241,13 +222,10 @@ fn decode(bytes: &[u8]) -> Option<Entries> {
 
 fn decode_file(text: &str) -> Option<(PathBuf, (Stamp, Digest))> {
     let mut fields = text.splitn(7, ' ');
-    let stamp = Stamp {
-        size: fields.next()?.parse().ok()?,
-        mtime: fields.next()?.parse().ok()?,
-        ctime: fields.next()?.parse().ok()?,
-        inode: fields.next()?.parse().ok()?,
-        device: fields.next()?.parse().ok()?,
-    };
+    let mut stamp = Stamp::default();
+    for number in &mut stamp {
+        *number = fields.next()?.parse().ok()?;
+    }
     let digest = Digest::from_hex(fields.next()?).ok()?;
     Some((PathBuf::from(fields.next()?), (stamp, digest)))
 }
@@ -286,7 +264,7 @@ mod tests {
 
     #[test]
     fn a_damaged_cache_is_an_empty_one() {
-        let stamp = Stamp { size: 1, mtime: 2, ctime: -3, inode: 4, device: 5 };
+        let stamp = [1, 2, -3, 4, 5];
         let text = "FROM core/gcc\n\nRUN ü\n".to_owned();
         let span = Span { start: 5, end: 13 };
         let source = Source { url: "https://a.org/x y".replace(' ', "%20").parse().expect("valid"), span };

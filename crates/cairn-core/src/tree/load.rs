@@ -11,12 +11,12 @@ use std::sync::Arc;
 use super::cache::{Planned, RecipeKey};
 use super::{FileEntry, FileKind, LazyRecipe, Name, Package, Reach, StatCache, Tree, read_text};
 use crate::containerfile;
-use crate::containerfile::ignore::{BadPattern, IGNORE_FILES, Patterns};
+use crate::containerfile::ignore::{IGNORE_FILES, Patterns};
 use crate::digest::Digest;
 use crate::parallel;
 use crate::plan::{self, Needs};
 use crate::platform::Platform;
-use crate::text::{self, NotText};
+use crate::text::{self};
 
 /// The file that makes a directory a package.
 pub const RECIPE: &str = "Containerfile";
@@ -63,60 +63,27 @@ pub enum Error {
     /// The Containerfile; shows its place.
     #[error("{0}")]
     Recipe(Box<containerfile::Error>),
-    /// A directory that is no package.
+    /// A directory that is no package. `almost` is a file in it that may be meant.
     #[error("{path} has no {RECIPE}{hint}", path = shown(path), hint = rename(.path, .almost))]
-    NoRecipe {
-        /// The directory.
-        path: PathBuf,
-        /// A file in it that may be meant.
-        almost: Option<String>,
-    },
-    /// A directory that cannot be a package.
-    #[error("{path}: {bad}", path = shown(path))]
-    Name {
-        /// The directory.
-        path: PathBuf,
-        /// Why.
-        bad: super::BadName,
-    },
-    /// An ignore file.
-    #[error("{path}: {bad}", path = shown(path))]
-    Ignore {
-        /// The file.
-        path: PathBuf,
-        /// Its line.
-        bad: BadPattern,
-    },
+    NoRecipe { path: PathBuf, almost: Option<String> },
     /// Two ignore files that differ, so that two engines would see two contexts.
     #[error("{path} has both .containerignore and .dockerignore, and they differ", path = shown(path))]
-    TwoIgnores {
-        /// The package.
-        path: PathBuf,
-    },
-    /// Something in the context that no archive of the tree could carry.
-    #[error("{path}: {what}", path = shown(path))]
-    Entry {
-        /// The file.
-        path: PathBuf,
-        /// What is wrong with it.
-        what: &'static str,
-    },
-    /// A file that is not text.
+    TwoIgnores { path: PathBuf },
+    /// A file or directory that is not what a package may have.
     #[error("{path}: {why}", path = shown(path))]
-    Text {
-        /// The file.
-        path: PathBuf,
-        /// Why.
-        why: NotText,
-    },
-    /// A file that cannot be read.
+    Invalid { path: PathBuf, why: String },
     #[error("cannot read {path}: {source}", path = shown(path))]
-    Io {
-        /// The file.
-        path: PathBuf,
-        /// Why.
-        source: io::Error,
-    },
+    Io { path: PathBuf, source: io::Error },
+}
+
+impl From<containerfile::Error> for Error {
+    fn from(error: containerfile::Error) -> Self {
+        Self::Recipe(Box::new(error))
+    }
+}
+
+pub(super) fn invalid(path: &Path, why: impl ToString) -> Error {
+    Error::Invalid { path: path.to_owned(), why: why.to_string() }
 }
 
 /// Names are what somebody else chose.
@@ -189,9 +156,9 @@ fn find(packages: &Path) -> Result<Found, Error> {
             }
         };
         for (base, dir) in inside {
-            match format!("{group}/{base}").parse() {
+            match format!("{group}/{base}").parse::<Name>() {
                 Ok(name) => found.push((name, dir)),
-                Err(bad) => misplaced.push(Error::Name { path: dir, bad }),
+                Err(bad) => misplaced.push(invalid(&dir, bad)),
             }
         }
     }
@@ -250,7 +217,7 @@ type Loaded = (Package, Option<Result<Package, Error>>);
 
 fn load_package(name: &Name, dir: &Path, args: &Arguments, cache: &StatCache) -> Result<Loaded, Error> {
     if name.is_test() {
-        return Err(Error::Entry { path: dir.to_owned(), what: "this group is reserved for tests" });
+        return Err(invalid(dir, "this group is reserved for tests"));
     }
     let found = containerfile(&dir.join(RECIPE), args, cache)?;
     let Some((recipe, needs, containerfile)) = found else {
@@ -292,7 +259,7 @@ fn containerfile(
     args: &Arguments,
     cache: &StatCache,
 ) -> Result<Option<(LazyRecipe, Needs, FileEntry)>, Error> {
-    let wrong = |what| Err(Error::Entry { path: path.to_owned(), what });
+    let wrong = |what| Err(invalid(path, what));
     let meta = match fs::symlink_metadata(path) {
         Ok(meta) if meta.is_file() => meta,
         Ok(meta) if meta.is_symlink() => return wrong("a link; a definition must be a regular file"),
@@ -301,11 +268,9 @@ fn containerfile(
     if meta.len() > containerfile::MAX_SIZE as u64 {
         return wrong("a definition of more than 4 MiB");
     }
-    let digest = cache.digest(path, &meta).map_err(at(path))?;
+    let (digest, entry) = file(RECIPE.to_owned(), path, &meta, cache)?;
     let (recipe, needs) = recipe(path, (digest, args.digest), args, cache)?;
-    let executable = meta.permissions().mode() & 0o100 != 0;
-    let kind = FileKind::File { digest, executable };
-    Ok(Some((recipe, needs, FileEntry { path: RECIPE.to_owned(), kind })))
+    Ok(Some((recipe, needs, entry)))
 }
 
 /// The recipe with the text that has the digest `key.0`, and what it needs.
@@ -321,13 +286,12 @@ fn recipe(
     }
     let bytes = fs::read(path).map_err(at(path))?;
     if Digest::of(&bytes) != key.0 {
-        return Err(Error::Entry { path: path.to_owned(), what: "it changed while it was read" });
+        return Err(invalid(path, "it changed while it was read"));
     }
     // With its byte order mark: the text is remembered by its digest.
-    let text = text::utf8(&bytes).map_err(|why| Error::Text { path: path.to_owned(), why })?.to_owned();
-    let error = |error| Error::Recipe(Box::new(error));
-    let recipe = LazyRecipe::parse(&shown, text).map_err(error)?;
-    let needs = plan::needs(&recipe, &args.args).map_err(error)?;
+    let text = text::utf8(&bytes).map_err(|why| invalid(path, why))?.to_owned();
+    let recipe = LazyRecipe::parse(&shown, text)?;
+    let needs = plan::needs(&recipe, &args.args)?;
     cache.keep_recipe(key, Planned { text: recipe.text.clone(), needs: needs.clone() });
     Ok((recipe, needs))
 }
@@ -335,7 +299,7 @@ fn recipe(
 /// What the ignore file of a package hides, under either of its names.
 pub fn ignore_file(dir: &Path) -> Result<Patterns, Error> {
     let Some((path, text)) = ignore_text(dir)? else { return Ok(Patterns::default()) };
-    Patterns::ignore_file(&text).map_err(|bad| Error::Ignore { path, bad })
+    Patterns::ignore_file(&text).map_err(|bad| invalid(&path, bad))
 }
 
 pub(super) fn ignore_text(dir: &Path) -> Result<Option<(PathBuf, String)>, Error> {
@@ -382,7 +346,7 @@ impl Walk<'_> {
     /// Adds all below `dir`, whose path in the context is `prefix` (with a slash).
     fn directory(&mut self, dir: &Path, prefix: &str, depth: usize) -> Result<(), Error> {
         if depth > MAX_DEPTH {
-            return Err(Error::Entry { path: dir.to_owned(), what: "more than 64 nested directories" });
+            return Err(invalid(dir, "more than 64 nested directories"));
         }
         let before = self.files.len();
         for entry in fs::read_dir(dir).map_err(at(dir))? {
@@ -396,10 +360,10 @@ impl Walk<'_> {
             }
             let name = entry.file_name().into_string();
             let Ok(name) = name.as_deref() else {
-                return Err(Error::Entry { path: disk, what: "a name that is not UTF-8" });
+                return Err(invalid(&disk, "a name that is not UTF-8"));
             };
             if name.contains(|c: char| c.is_control()) {
-                return Err(Error::Entry { path: disk, what: "a name with control characters" });
+                return Err(invalid(&disk, "a name with control characters"));
             }
             if depth == 0 && self.reach.is_none() && BESIDE.contains(&name) {
                 continue;
@@ -435,7 +399,7 @@ impl Walk<'_> {
 
     /// An error about the whole package.
     fn too_large(&self, what: &'static str) -> Result<(), Error> {
-        Err(Error::Entry { path: self.root.to_owned(), what })
+        Err(invalid(self.root, what))
     }
 
     fn entry(&mut self, path: String, disk: &Path, entry: &fs::DirEntry) -> Result<(), Error> {
@@ -445,24 +409,23 @@ impl Walk<'_> {
             if self.bytes > MAX_BYTES {
                 return self.too_large("files of more than 16 GiB; fetch large ones by ADD --checksum");
             }
-            self.files.push(file(path, disk, &meta, self.cache)?);
+            self.files.push(file(path, disk, &meta, self.cache)?.1);
         } else if meta.is_symlink() {
             let target = fs::read_link(disk).map_err(at(disk))?;
             let Ok(target) = target.into_os_string().into_string() else {
-                return Err(Error::Entry { path: disk.to_owned(), what: "a link that is not UTF-8" });
+                return Err(invalid(disk, "a link that is not UTF-8"));
             };
             self.files.push(FileEntry { path, kind: FileKind::Link { target } });
         } else if !meta.is_dir() && self.reach.is_none() {
             // In an application, a development server's socket is only left out.
-            let what = "neither file, directory nor link";
-            return Err(Error::Entry { path: disk.to_owned(), what });
+            return Err(invalid(disk, "neither file, directory nor link"));
         }
         Ok(())
     }
 }
 
-fn file(path: String, disk: &Path, meta: &Metadata, cache: &StatCache) -> Result<FileEntry, Error> {
+fn file(path: String, disk: &Path, meta: &Metadata, cache: &StatCache) -> Result<(Digest, FileEntry), Error> {
     let digest = cache.digest(disk, meta).map_err(at(disk))?;
     let executable = meta.permissions().mode() & 0o100 != 0;
-    Ok(FileEntry { path, kind: FileKind::File { digest, executable } })
+    Ok((digest, FileEntry { path, kind: FileKind::File { digest, executable } }))
 }

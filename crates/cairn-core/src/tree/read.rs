@@ -11,6 +11,7 @@ use rustix::io::Errno;
 
 use super::Error;
 use super::load::at;
+use super::load::invalid;
 use crate::text;
 
 /// No text of a tree is larger, in bytes.
@@ -24,14 +25,11 @@ pub fn read_text(directory: &Path, name: &str) -> Result<Option<String>, Error> 
     let path = directory.join(name);
     let Some((file, meta)) = open(directory, name)? else { return Ok(None) };
     if meta.len() > MAX_TEXT {
-        return Err(Error::Entry { path, what: "larger than 16 MiB" });
+        return Err(invalid(&path, "larger than 16 MiB"));
     }
     let mut bytes = Vec::with_capacity(meta.len() as usize);
     file.take(MAX_TEXT).read_to_end(&mut bytes).map_err(at(&path))?;
-    match text::decode(&bytes) {
-        Ok(text) => Ok(Some(text.into_owned())),
-        Err(why) => Err(Error::Text { path, why }),
-    }
+    Ok(Some(text::decode(&bytes).map_err(|why| invalid(&path, why))?.into_owned()))
 }
 
 /// Opens a regular file in `directory`; `None` if nothing has that name.
@@ -58,17 +56,17 @@ fn open(directory: &Path, name: &str) -> Result<Option<(File, Metadata)>, Error>
     let file = match opened {
         Ok(file) => File::from(file),
         Err(Errno::NOENT) if path.is_symlink() => {
-            return Err(Error::Entry { path, what: "a link to a file that does not exist" });
+            return Err(invalid(&path, "a link to a file that does not exist"));
         }
         Err(Errno::NOENT) => return Ok(None),
         Err(Errno::XDEV | Errno::LOOP) => {
-            return Err(Error::Entry { path, what: "a link out of its directory, which is never followed" });
+            return Err(invalid(&path, "a link out of its directory, which is never followed"));
         }
         Err(error) => return Err(at(&path)(io::Error::from(error))),
     };
     let meta = file.metadata().map_err(at(&path))?;
     match meta.is_file() {
         true => Ok(Some((file, meta))),
-        false => Err(Error::Entry { path, what: "not a regular file" }),
+        false => Err(invalid(&path, "not a regular file")),
     }
 }

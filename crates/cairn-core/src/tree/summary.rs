@@ -2,6 +2,7 @@
 
 use super::Package;
 use crate::failure::{Result, doing};
+use crate::text::lossy;
 use std::fs::File;
 use std::io::{BufRead, BufReader};
 
@@ -12,7 +13,7 @@ pub fn summary(package: &Package) -> Result<String> {
     File::open(&path)
         .and_then(|file| BufReader::new(file).read_until(b'\n', &mut line))
         .map_err(doing(format!("read {}", path.display())))?;
-    let line = String::from_utf8_lossy(&line);
+    let line = lossy(&line);
     let Some(text) = line.trim().strip_prefix('#') else { return Ok(String::new()) };
     let (base, whole) = (package.name.base(), package.name.as_str());
     let named = [base, whole].into_iter().find_map(|name| text.trim().strip_prefix(name)?.strip_prefix(':'));

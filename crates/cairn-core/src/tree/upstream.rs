@@ -3,8 +3,8 @@
 //! Such a suite runs in the directory where the package was compiled. So [`UPSTREAM_TEST`] is read as
 //! the continuation of the Containerfile: it begins with `FROM build`, and finished steps are reused.
 
-use super::{Error, FileEntry, FileKind, LazyRecipe, Package, RECIPE, UPSTREAM_TEST, read_text};
-use crate::digest::Digest;
+use super::load::invalid;
+use super::{Error, FileEntry, LazyRecipe, Package, RECIPE, UPSTREAM_TEST, read_text};
 use crate::plan;
 
 /// The package that runs the suite of `package`; `None` if it has no such file.
@@ -14,23 +14,20 @@ pub(super) fn test(package: &Package) -> Result<Option<Package>, Error> {
     let text = format!("{}\n{stages}", first.strip_suffix('\n').unwrap_or(first));
     // Lines are counted through both files.
     let shown = package.dir.join(format!("{{{RECIPE},{UPSTREAM_TEST}}}"));
-    let error = |error| Error::Recipe(Box::new(error));
-    let parse = |text| LazyRecipe::parse(&shown.to_string_lossy(), text).map_err(error);
+    let parse = |text| LazyRecipe::parse(&shown.to_string_lossy(), text);
     let last = parse(text.clone())?.stages.len() - 1;
     // Without a new stage, building the package would count as passing its suite.
     if last < package.recipe.stages.len() {
-        let path = package.dir.join(UPSTREAM_TEST);
-        return Err(Error::Entry { path, what: "it has no stage: begin it with FROM build" });
+        return Err(invalid(&package.dir.join(UPSTREAM_TEST), "it has no stage: begin it with FROM build"));
     }
     // The result is an empty image: the build directory is large, and its history may name a mirror.
     let recipe =
         parse(format!("{text}\nWORKDIR /.passed\nFROM scratch\nCOPY --from={last} /.passed /.passed\n"))?;
-    let kind = FileKind::File { digest: Digest::of(recipe.text.as_bytes()), executable: false };
     Ok(Some(Package {
         name: package.name.upstream_test(),
-        needs: plan::needs(&recipe, &package.args).map_err(error)?,
+        needs: plan::needs(&recipe, &package.args)?,
+        containerfile: FileEntry::of_text(RECIPE, &recipe.text),
         recipe,
-        containerfile: FileEntry { path: RECIPE.to_owned(), kind },
         ..package.clone()
     }))
 }

@@ -15,6 +15,7 @@ pub(super) mod cargo;
 use super::AttemptError;
 use crate::limits::{MAX_BYTES, watch};
 use cairn_core::plan::{Entry, Registry};
+use cairn_core::text::lossy;
 use std::collections::BTreeMap;
 use std::env;
 use std::io;
@@ -104,8 +105,7 @@ fn run(registry: Registry, arguments: &[&str]) -> Result<(ExitStatus, String), A
         )),
         _ => error.into(),
     })?;
-    let said =
-        String::from_utf8_lossy(&output.stdout).into_owned() + &String::from_utf8_lossy(&output.stderr);
+    let said = lossy(&output.stdout) + &lossy(&output.stderr);
     Ok((output.status, said))
 }
 

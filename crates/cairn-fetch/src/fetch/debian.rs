@@ -7,11 +7,13 @@
 //! to a base URL instead.
 
 use super::hosts::Hosts;
+use super::with_ending;
 use super::{AttemptError, OnProgress, Progress};
 use crate::apt::{self, Archives};
 use crate::limits::{MAX_BYTES, NO_ANSWER, watch};
 use cairn_core::digest::Digest;
-use std::ffi::OsString;
+use cairn_core::disk::if_present;
+use cairn_core::text::lossy;
 use std::fs;
 use std::io;
 use std::path::Path;
@@ -195,19 +197,10 @@ fn helper(url: &str, checksum: &Digest, part: &Path, progress: OnProgress<'_>) -
         return Ok(own(part)?);
     }
     // apt leaves what failed its check as FILE.FAILED; nothing wrong may stay behind.
-    for leftover in [part.as_os_str().to_owned(), with(part, ".FAILED")] {
-        match fs::remove_file(leftover) {
-            Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e.into()),
-            _ => {}
-        }
+    for ending in ["", ".FAILED"] {
+        if_present(fs::remove_file(with_ending(part, ending)))?;
     }
-    Err(AttemptError::Apt(reason(&String::from_utf8_lossy(&output.stderr))))
-}
-
-fn with(part: &Path, ending: &str) -> OsString {
-    let mut name = part.as_os_str().to_owned();
-    name.push(ending);
-    name
+    Err(AttemptError::Apt(reason(&lossy(&output.stderr))))
 }
 
 /// A file of an archive on this machine (`file:`) is left as a link to it: copies it.
@@ -215,7 +208,7 @@ fn own(part: &Path) -> io::Result<()> {
     if !part.symlink_metadata()?.is_symlink() {
         return Ok(());
     }
-    let copy = with(part, ".copy");
+    let copy = with_ending(part, ".copy");
     fs::copy(part, &copy)?;
     fs::rename(copy, part)
 }

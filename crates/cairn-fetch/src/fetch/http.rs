@@ -30,7 +30,7 @@ const MAX_REDIRECTS: usize = 10;
 const SNAPSHOT_CONNECTIONS: usize = 2;
 
 /// Who names the place that is asked, and with it where that may be.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(super) enum Named {
     /// The user: any place.
     ByUser,
@@ -99,14 +99,8 @@ enum Failure {
     },
 }
 
-impl From<AttemptError> for Failure {
-    fn from(error: AttemptError) -> Self {
-        Failure::Final(error)
-    }
-}
-
-impl From<io::Error> for Failure {
-    fn from(error: io::Error) -> Self {
+impl<E: Into<AttemptError>> From<E> for Failure {
+    fn from(error: E) -> Self {
         Failure::Final(error.into())
     }
 }
@@ -200,11 +194,12 @@ impl Client {
         for _ in 0..=MAX_REDIRECTS {
             let slot = self.hosts.enter(&url, most)?;
             let response = self.ask(&url, named, logins, have)?;
-            if matches!(response.status().as_u16(), 200 | 206 | 404) {
+            let code = response.status().as_u16();
+            if matches!(code, 200 | 206 | 404) {
                 slot.answered();
             }
             let range = ContentRange::of(&response);
-            match response.status().as_u16() {
+            match code {
                 200 => return self.receive(response, File::create(part)?, (0, None), progress).map(|()| url),
                 206 if range.start == Some(have) => {
                     let file = OpenOptions::new().create(true).append(true).open(part)?;
@@ -218,12 +213,14 @@ impl Client {
                     return Err(passing(status(416, &url, self)));
                 }
                 301 | 302 | 303 | 307 | 308 => {
-                    let to = response.headers().get("location").and_then(|to| to.to_str().ok());
-                    url = redirected(&url, to.ok_or_else(|| status(response.status().as_u16(), &url, self))?);
+                    url = redirected(
+                        &url,
+                        header(&response, "location").ok_or_else(|| status(code, &url, self))?,
+                    );
                 }
-                code @ (408 | 429 | 500..=599) => {
-                    let asked = response.headers().get("retry-after").and_then(|value| value.to_str().ok());
-                    let wait = asked.and_then(|value| retry_after::seconds(value, SystemTime::now()));
+                408 | 429 | 500..=599 => {
+                    let wait = header(&response, "retry-after")
+                        .and_then(|value| retry_after::seconds(value, SystemTime::now()));
                     if let Some(wait) = wait.filter(|wait| *wait > self.timeouts.asked) {
                         let error = AttemptError::Busy(code, wait);
                         slot.close(&error);
@@ -235,7 +232,7 @@ impl Client {
                     }
                     return Err(Failure::Passing { error, wait });
                 }
-                code => return Err(status(code, &url, self).into()),
+                _ => return Err(status(code, &url, self).into()),
             }
         }
         Err(AttemptError::Network(format!("more than {MAX_REDIRECTS} redirects")).into())
@@ -366,7 +363,7 @@ struct ContentRange {
 
 impl ContentRange {
     fn of(response: &Response<Body>) -> ContentRange {
-        let value = response.headers().get("content-range").and_then(|value| value.to_str().ok());
+        let value = header(response, "content-range");
         value.and_then(|value| value.strip_prefix("bytes ")).map(Self::parse).unwrap_or_default()
     }
 
@@ -375,6 +372,10 @@ impl ContentRange {
         let start = range.split('-').next().and_then(|start| start.trim().parse().ok());
         ContentRange { start, total: total.trim().parse().ok() }
     }
+}
+
+fn header<'a>(response: &'a Response<Body>, name: &str) -> Option<&'a str> {
+    response.headers().get(name)?.to_str().ok()
 }
 
 #[cfg(test)]

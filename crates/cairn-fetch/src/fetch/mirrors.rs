@@ -48,11 +48,8 @@ impl Mirrors {
     /// Reads the table's text, as editors and spreadsheets save it.
     pub fn parse(text: &str) -> Result<Mirrors, MirrorsError> {
         let mut mirrors = Mirrors::default();
-        for (index, line) in text.lines().enumerate() {
-            if line.trim().is_empty() || line.starts_with('#') {
-                continue;
-            }
-            mirrors.line(line).ok_or_else(|| MirrorsError { line: index + 1, text: line.to_owned() })?;
+        for (line, number) in text::table_lines(text) {
+            mirrors.line(line).ok_or_else(|| MirrorsError { line: number, text: line.to_owned() })?;
         }
         Ok(mirrors)
     }

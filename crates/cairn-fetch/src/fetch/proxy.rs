@@ -12,8 +12,6 @@
 //! ```
 
 use super::AttemptError;
-use base64::Engine;
-use base64::prelude::BASE64_STANDARD;
 use std::net::IpAddr;
 use ureq::http::Uri;
 use ureq::unversioned::transport::{
@@ -135,8 +133,7 @@ impl Connector for Route {
 /// The line by which a proxy knows its user.
 fn authorization(proxy: &Proxy) -> String {
     let Some(user) = proxy.username() else { return String::new() };
-    let known = BASE64_STANDARD.encode(format!("{user}:{}", proxy.password().unwrap_or_default()));
-    format!("Proxy-Authorization: Basic {known}\r\n")
+    format!("Proxy-Authorization: {}\r\n", super::logins::basic(user, proxy.password().unwrap_or_default()))
 }
 
 /// Names the whole address in the first line of each request.

@@ -6,6 +6,7 @@ use super::{AttemptError, Fetcher, Logins, OnProgress, clients, file_name, is_ht
 use cairn_core::digest::Digest;
 use cairn_core::plan::{Entry, Registry};
 use cairn_core::text;
+use cairn_core::text::lossy;
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;
 use std::fs;
@@ -133,7 +134,7 @@ impl Fetcher {
             // The next download would try to resume it.
             let _ = fs::remove_file(scratch);
             match arrived {
-                Ok(url) => Ok(links(&url, &String::from_utf8_lossy(&html), named)),
+                Ok(url) => Ok(links(&url, &lossy(&html), named)),
                 Err(error) => Err(error.for_project(url, logins)),
             }
         };

@@ -8,6 +8,7 @@ use crate::apt;
 use crate::limits::{MAX_BYTES, watch};
 use cairn_core::date;
 use cairn_core::report::Report;
+use cairn_core::text::lossy;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -111,9 +112,9 @@ fn update(
     if output.status.code().is_none() {
         output.stderr.splice(..0, *b"E: ");
     }
-    let mut errors = errors(&String::from_utf8_lossy(&output.stdout));
+    let mut errors = errors(&lossy(&output.stdout));
     // An expired or altered Release file is reported only here.
-    for error in String::from_utf8_lossy(&output.stderr).lines().filter_map(|line| line.strip_prefix("E: ")) {
+    for error in lossy(&output.stderr).lines().filter_map(|line| line.strip_prefix("E: ")) {
         let is_meant = |suite: &&Suite| {
             error.split([' ', '/']).any(|word| word == suite.name) || output.stdout.is_empty()
         };

@@ -2,6 +2,7 @@
 //! that a package tree draws on.
 
 use crate::apt::{self, Archives};
+use cairn_core::disk::entries;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::{fs, io};
@@ -111,11 +112,8 @@ fn configured() -> io::Result<Vec<Suite>> {
 }
 
 fn files() -> io::Result<Vec<PathBuf>> {
-    let parts = fs::read_dir(apt::path("Dir::Etc::sourceparts/d")?).into_iter().flatten().flatten();
-    let is_read =
-        |path: &PathBuf| path.extension().is_some_and(|ending| ending == "list" || ending == "sources");
-    let mut files: Vec<PathBuf> = parts.map(|entry| entry.path()).filter(is_read).collect();
-    files.sort();
+    let mut files = entries(apt::path("Dir::Etc::sourceparts/d")?);
+    files.retain(|path| path.extension().is_some_and(|ending| ending == "list" || ending == "sources"));
     files.insert(0, apt::path("Dir::Etc::sourcelist/f")?);
     files.retain(|file| file.is_file());
     Ok(files)

@@ -42,45 +42,26 @@ fn epoch(version: &str) -> (u64, &str) {
     }
 }
 
-fn part(a: &str, b: &str) -> Ordering {
-    let (mut a, mut b) = (a, b);
-    while !a.is_empty() || !b.is_empty() {
-        let (text_a, rest_a) = text(a);
-        let (text_b, rest_b) = text(b);
-        let (number_a, rest_a) = number(rest_a);
-        let (number_b, rest_b) = number(rest_b);
-        let order = letters(text_a, text_b).then(number_a.cmp(&number_b));
-        if order != Ordering::Equal {
-            return order;
-        }
-        (a, b) = (rest_a, rest_b);
+fn part(mut a: &str, mut b: &str) -> Ordering {
+    let mut order = Ordering::Equal;
+    while order.is_eq() && a.len() + b.len() > 0 {
+        order = next(&mut a).cmp(&next(&mut b));
     }
-    Ordering::Equal
+    order
 }
 
-fn text(version: &str) -> (&str, &str) {
-    let digit = version.find(|c: char| c.is_ascii_digit());
-    version.split_at(digit.unwrap_or(version.len()))
-}
-
-/// The number at the start as a text that sorts by length, so that none is too large.
-fn number(version: &str) -> ((usize, &str), &str) {
-    let end = version.find(|c: char| !c.is_ascii_digit()).unwrap_or(version.len());
-    let digits = version[..end].trim_start_matches('0');
-    ((digits.len(), digits), &version[end..])
-}
-
-fn letters(a: &str, b: &str) -> Ordering {
-    let weight = |byte: Option<u8>| match byte {
-        Some(b'~') => -1,
-        None => 0,
-        Some(byte) if byte.is_ascii_alphabetic() => i32::from(byte),
-        Some(byte) => i32::from(byte) + 256,
+/// Takes the text and the number at the start, in a form that sorts as they do. The number stays a text, so that none
+/// is too large.
+fn next<'a>(version: &mut &'a str) -> (Vec<i32>, usize, &'a str) {
+    let (text, rest) = version.split_at(version.find(|c: char| c.is_ascii_digit()).unwrap_or(version.len()));
+    *version = rest.trim_start_matches(|c: char| c.is_ascii_digit());
+    let digits = rest[..rest.len() - version.len()].trim_start_matches('0');
+    let weight = |byte: u8| match byte {
+        b'~' => -1,
+        _ if byte.is_ascii_alphabetic() => i32::from(byte),
+        _ => i32::from(byte) + 256,
     };
-    let longest = a.len().max(b.len());
-    let at = |text: &str, place: usize| weight(text.as_bytes().get(place).copied());
-    let orders = (0..longest).map(|place| at(a, place).cmp(&at(b, place)));
-    orders.into_iter().find(|order| *order != Ordering::Equal).unwrap_or(Ordering::Equal)
+    (text.bytes().map(weight).chain([0]).collect(), digits.len(), digits)
 }
 
 #[cfg(test)]

@@ -1,7 +1,6 @@
 //! Reading a JSON document that can be understood in one way only.
 
 use std::collections::BTreeSet;
-use std::fmt;
 use std::ops::Range;
 
 use super::Value;
@@ -19,48 +18,44 @@ pub struct Error {
 }
 
 /// What is wrong with a document.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum Reason {
+    #[error("not UTF-8")]
     NotUtf8,
+    #[error("byte order mark")]
     ByteOrderMark,
+    #[error("expected {0}")]
     Expected(&'static str),
+    #[error("the key {0:?} comes twice")]
     DuplicateKey(String),
+    #[error("an unpaired surrogate")]
     LoneSurrogate,
+    #[error("a control character inside a string")]
     ControlCharacter,
+    #[error("only 64-bit integers are accepted as numbers")]
     NotAnInteger,
+    #[error("nested deeper than {MAX_DEPTH}")]
     TooDeep,
+    #[error("bytes after the document")]
     TrailingBytes,
 }
 
-impl fmt::Display for Reason {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Reason::NotUtf8 => write!(f, "not UTF-8"),
-            Reason::ByteOrderMark => write!(f, "byte order mark"),
-            Reason::Expected(what) => write!(f, "expected {what}"),
-            Reason::DuplicateKey(key) => write!(f, "the key {key:?} comes twice"),
-            Reason::LoneSurrogate => write!(f, "an unpaired surrogate"),
-            Reason::ControlCharacter => write!(f, "a control character inside a string"),
-            Reason::NotAnInteger => write!(f, "only 64-bit integers are accepted as numbers"),
-            Reason::TooDeep => write!(f, "nested deeper than {MAX_DEPTH}"),
-            Reason::TrailingBytes => write!(f, "bytes after the document"),
+impl Value {
+    /// Reads one document. `bytes` is all of it.
+    pub fn parse(bytes: &[u8]) -> Result<Value, Error> {
+        let text = std::str::from_utf8(bytes)
+            .map_err(|error| Error { offset: error.valid_up_to(), reason: Reason::NotUtf8 })?;
+        if text.starts_with('\u{feff}') {
+            return Err(Error { offset: 0, reason: Reason::ByteOrderMark });
         }
+        let mut parser = Parser { text, at: 0, lenient: false };
+        let value = parser.value(0)?;
+        parser.skip_space();
+        if parser.at < text.len() {
+            return Err(parser.error(Reason::TrailingBytes));
+        }
+        Ok(value)
     }
-}
-
-pub(super) fn document(bytes: &[u8]) -> Result<Value, Error> {
-    let text = std::str::from_utf8(bytes)
-        .map_err(|error| Error { offset: error.valid_up_to(), reason: Reason::NotUtf8 })?;
-    if text.starts_with('\u{feff}') {
-        return Err(Error { offset: 0, reason: Reason::ByteOrderMark });
-    }
-    let mut parser = Parser { text, at: 0, lenient: false };
-    let value = parser.value(0)?;
-    parser.skip_space();
-    if parser.at < text.len() {
-        return Err(parser.error(Reason::TrailingBytes));
-    }
-    Ok(value)
 }
 
 /// A string in pieces, each with the place where it is written: escapes are longer there.
@@ -87,7 +82,7 @@ pub fn strings(text: &str) -> Option<Strings> {
     if parser.peek() != Some(b'[') {
         return None;
     }
-    let read = parser.items(&mut |parser| {
+    let read = parser.items(b']', &mut |parser| {
         parser.skip_space();
         let start = parser.at;
         if parser.peek() != Some(b'"') {
@@ -164,55 +159,49 @@ impl Parser<'_> {
 
     fn array(&mut self, depth: usize) -> Result<Value, Error> {
         let mut items = Vec::new();
-        self.items(&mut |parser| parser.value(depth).map(|item| items.push(item)))?;
+        self.items(b']', &mut |parser| parser.value(depth).map(|item| items.push(item)))?;
         Ok(Value::Array(items))
     }
 
-    /// Reads an array from its opening to its closing bracket.
-    fn items(&mut self, item: &mut dyn FnMut(&mut Self) -> Result<(), Error>) -> Result<(), Error> {
+    /// Reads the items of an array or the members of an object, from the opening bracket to `close`.
+    fn items(
+        &mut self,
+        close: u8,
+        item: &mut dyn FnMut(&mut Self) -> Result<(), Error>,
+    ) -> Result<(), Error> {
         self.at += 1;
         self.skip_space();
-        if self.take(b']') {
+        if self.take(close) {
             return Ok(());
         }
         loop {
             item(self)?;
             self.skip_space();
-            if self.take(b']') {
+            if self.take(close) {
                 return Ok(());
             }
-            self.expect(b',', "',' or ']'")?;
+            self.expect(b',', if close == b']' { "',' or ']'" } else { "',' or '}'" })?;
         }
     }
 
     fn object(&mut self, depth: usize) -> Result<Value, Error> {
-        self.at += 1;
-        let mut members = Vec::new();
-        let mut seen = BTreeSet::new();
-        self.skip_space();
-        if self.take(b'}') {
-            return Ok(Value::Object(members));
-        }
-        loop {
-            self.skip_space();
-            let start = self.at;
-            if self.peek() != Some(b'"') {
-                return Err(self.error(Reason::Expected("a key in quotes")));
+        let (mut members, mut seen) = (Vec::new(), BTreeSet::new());
+        self.items(b'}', &mut |parser| {
+            parser.skip_space();
+            let start = parser.at;
+            if parser.peek() != Some(b'"') {
+                return Err(parser.error(Reason::Expected("a key in quotes")));
             }
-            let key = self.string()?;
-            if !seen.insert(key.clone()) && !self.lenient {
+            let key = parser.string()?;
+            if !seen.insert(key.clone()) && !parser.lenient {
                 return Err(Error { offset: start, reason: Reason::DuplicateKey(key) });
             }
-            self.skip_space();
-            self.expect(b':', "':'")?;
-            let value = self.value(depth)?;
-            members.push((key, value));
-            self.skip_space();
-            if self.take(b'}') {
-                return Ok(Value::Object(members));
-            }
-            self.expect(b',', "',' or '}'")?;
-        }
+            parser.skip_space();
+            parser.expect(b':', "':'")?;
+            members.push((key, parser.value(depth)?));
+            Ok(())
+        })?;
+        Ok(Value::Object(members))
     }
 
     fn number(&mut self) -> Result<Value, Error> {
@@ -320,10 +309,8 @@ impl Parser<'_> {
     }
 
     fn four_digits(&mut self) -> Result<u32, Error> {
-        let digits = self.text.as_bytes().get(self.at..self.at + 4);
+        let digits = self.text.get(self.at..self.at + 4).filter(|digits| !digits.starts_with('+'));
         let value = digits
-            .filter(|digits| digits.iter().all(u8::is_ascii_hexdigit))
-            .and_then(|digits| std::str::from_utf8(digits).ok())
             .and_then(|digits| u32::from_str_radix(digits, 16).ok())
             .ok_or_else(|| self.error(Reason::Expected("four hexadecimal digits")))?;
         self.at += 4;
@@ -333,20 +320,19 @@ impl Parser<'_> {
 
 /// How long the number is that `text` begins with: `-1.5e+3`.
 fn any_number(text: &str) -> Option<usize> {
-    let digits = |text: &str| text.len() - text.trim_start_matches(|c: char| c.is_ascii_digit()).len();
-    let mut at = usize::from(text.starts_with('-'));
-    at += match &text[at..] {
-        rest if rest.starts_with('0') => 1,
-        rest => Some(digits(rest)).filter(|length| *length > 0)?,
-    };
-    if let Some(fraction) = text[at..].strip_prefix('.') {
-        at += 1 + Some(digits(fraction)).filter(|length| *length > 0)?;
+    fn after_digits(text: &str) -> Option<&str> {
+        let is_digit = |c: char| c.is_ascii_digit();
+        Some(text.strip_prefix(is_digit)?.trim_start_matches(is_digit))
     }
-    if let Some(exponent) = text[at..].strip_prefix(['e', 'E']) {
-        let sign = usize::from(exponent.starts_with(['+', '-']));
-        at += 1 + sign + Some(digits(&exponent[sign..])).filter(|length| *length > 0)?;
+    let rest = text.strip_prefix('-').unwrap_or(text);
+    let mut rest = rest.strip_prefix('0').or(after_digits(rest))?;
+    if let Some(fraction) = rest.strip_prefix('.') {
+        rest = after_digits(fraction)?;
     }
-    Some(at)
+    if let Some(exponent) = rest.strip_prefix(['e', 'E']) {
+        rest = after_digits(exponent.strip_prefix(['+', '-']).unwrap_or(exponent))?;
+    }
+    Some(text.len() - rest.len())
 }
 
 #[cfg(test)]

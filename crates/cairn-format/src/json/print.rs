@@ -3,41 +3,45 @@
 use super::Value;
 use crate::text;
 
-pub(super) fn compact(value: &Value) -> String {
-    let mut out = String::new();
-    write(value, None, &mut out);
-    out
-}
-
-pub(super) fn visible(value: &Value) -> String {
-    let mut out = String::new();
-    // Only strings hold such characters, and there an escape means the same.
-    for c in compact(value).chars() {
-        match text::is_visible(c) {
-            true => out.push(c),
-            false => out.extend(c.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}"))),
-        }
+impl Value {
+    /// The document without white space, as Go's `json.Marshal` writes it.
+    pub fn compact(&self) -> String {
+        let mut out = String::new();
+        write(self, None, &mut out);
+        out
     }
-    out
-}
 
-pub(super) fn indented(value: &Value) -> String {
-    let mut out = String::new();
-    write(value, Some(0), &mut out);
-    out
+    /// As [`Value::compact`], with every character that acts on a terminal or hides from a reader as `\u…`: what a
+    /// command prints. It means the same.
+    pub fn visible(&self) -> String {
+        let mut out = String::new();
+        // Only strings hold such characters, and there an escape means the same.
+        for c in self.compact().chars() {
+            match text::is_visible(c) {
+                true => out.push(c),
+                false => out.extend(c.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}"))),
+            }
+        }
+        out
+    }
+
+    /// The document with two-space indentation and no final newline, as Go's `json.MarshalIndent(v, "", "  ")` writes
+    /// it.
+    pub fn indented(&self) -> String {
+        let mut out = String::new();
+        write(self, Some(0), &mut out);
+        out
+    }
 }
 
 /// Appends `value`; `depth` is the current indentation, or `None` for no white space.
 fn write(value: &Value, depth: Option<usize>, out: &mut String) {
     match value {
         Value::Null => out.push_str("null"),
-        Value::Bool(true) => out.push_str("true"),
-        Value::Bool(false) => out.push_str("false"),
+        Value::Bool(value) => out.push_str(&value.to_string()),
         Value::Number(number) => out.push_str(&number.to_string()),
         Value::String(text) => write_string(text, out),
-        Value::Array(items) => write_list('[', ']', items, depth, out, |item, depth, out| {
-            write(item, depth, out);
-        }),
+        Value::Array(items) => write_list('[', ']', items, depth, out, write),
         Value::Object(members) => {
             write_list('{', '}', members, depth, out, |(key, value), depth, out| {
                 write_string(key, out);

@@ -83,7 +83,7 @@ impl NpmLock {
         let wanted =
             self.modules.iter().filter(|module| module.has_archive() && !(options.omit_dev && module.dev));
         let mut lock = Lock {
-            version: self.document.get("version").and_then(Value::as_str).map(str::to_owned),
+            version: self.document.text("version").map(str::to_owned),
             files: wanted.map(Module::archive).collect::<Result<_, _>>()?,
             remarks: Vec::new(),
         };

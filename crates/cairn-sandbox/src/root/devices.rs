@@ -4,11 +4,12 @@
 use std::ffi::CStr;
 use std::os::fd::OwnedFd;
 
-use rustix::fs::{CWD, FileType, Mode, OFlags, fstat, makedev, mkdirat, mknodat, openat, symlinkat};
+use rustix::fs::{CWD, FileType, Mode, OFlags, fstat, makedev, mkdirat, mknodat, symlinkat};
 use rustix::io::Errno;
-use rustix::mount::{FsOpenFlags, fsconfig_set_string, fsopen};
+use rustix::mount::fsconfig_set_string;
 
-use super::{NO_EXEC, NO_SUID, READ_ONLY, attach, clone_mount, create, directory, point, veiled};
+use super::{NO_EXEC, NO_SUID, READ_ONLY, attach, clone_mount, create, point, veiled};
+use crate::file::{create_at, directory_at, open_at};
 use crate::owners;
 use crate::plan::Plan;
 use crate::step::{AtStep, Step, StepError};
@@ -27,7 +28,7 @@ pub const DEVICES: [(&CStr, u32, u32); 6] = [
 
 /// Mount and fill it.
 pub fn mount(plan: &Plan, stage: &OwnedFd, root: &OwnedFd) -> Result<OwnedFd, StepError> {
-    let memory = openat(stage, c"dev", directory(), Mode::empty()).at(Step::Dev)?;
+    let memory = directory_at(stage, c"dev").at(Step::Dev)?;
     let dev = match plan.rootless.then(|| veiled(stage, &memory, stage, c"work")) {
         Some(Ok(veiled)) => veiled,
         _ => clone_mount(stage, c"dev").at(Step::Dev)?,
@@ -74,8 +75,7 @@ fn make_device(dev: &OwnedFd, name: &CStr, major: u32, minor: u32) -> Result<(),
 /// An ordinary user cannot make devices: show the host's, on a read-only mount so that
 /// its mode and owner stay as they are, and as a mount point so that it cannot be removed.
 fn borrow_device(dev: &OwnedFd, name: &CStr, major: u32, minor: u32) -> Result<(), Errno> {
-    let flags = OFlags::CREATE | OFlags::EXCL | OFlags::WRONLY | OFlags::CLOEXEC;
-    drop(openat(dev, name, flags, Mode::from_raw_mode(0o666))?);
+    create_at(dev, name, 0o666)?;
     let mut path: Text<32> = Text::new();
     path.push(b"/dev/").push(name.to_bytes());
     let view = clone_mount(CWD, path.as_c_str())?;
@@ -84,18 +84,16 @@ fn borrow_device(dev: &OwnedFd, name: &CStr, major: u32, minor: u32) -> Result<(
         return Err(Errno::NODEV);
     }
     sys::mount_setattr(&view, READ_ONLY | NO_SUID | NO_EXEC, false)?;
-    let target = openat(dev, name, OFlags::PATH | OFlags::CLOEXEC, Mode::empty())?;
+    let target = open_at(dev, name, OFlags::PATH)?;
     attach(&view, &target)
 }
 
 /// A terminal multiplexer of our own, for programs that want a pseudo-terminal.
 fn terminals(plan: &Plan, dev: &OwnedFd) -> Result<(), Errno> {
-    let fs = fsopen(c"devpts", FsOpenFlags::FSOPEN_CLOEXEC)?;
-    fsconfig_set_string(&fs, c"ptmxmode", c"0666")?;
-    fsconfig_set_string(&fs, c"mode", c"0620")?;
+    let fs = super::configure(c"devpts", &[(c"ptmxmode", c"0666"), (c"mode", c"0620")])?;
     if !plan.rootless {
         fsconfig_set_string(&fs, c"gid", c"5")?;
     }
     let pts = create(&fs, NO_SUID | NO_EXEC)?;
-    attach(&pts, &openat(dev, c"pts", directory(), Mode::empty())?)
+    attach(&pts, &directory_at(dev, c"pts")?)
 }

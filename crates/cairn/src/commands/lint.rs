@@ -40,7 +40,7 @@ pub fn run(workspace: &Workspace, args: &Lint, output: Output) -> Result<()> {
         let image = built.get(&package.name).map(|built| {
             let mut found = image::lint(&engine, package, &built.record.image)?;
             found.extend(assembly::lint(&engine, package, &built.record.image)?);
-            Result::Ok(found)
+            Result::<_>::Ok(found)
         });
         (definition(tree, package), sources::lint(package, &engine.store), image.transpose())
     });

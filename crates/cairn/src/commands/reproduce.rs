@@ -130,7 +130,7 @@ fn provide_inputs(
     args: &Reproduce,
     output: Output,
 ) -> Result<()> {
-    let inputs = engine.inputs(targets);
+    let inputs = cairn_build::reproduce::inputs(engine, targets);
     let finished = engine.finished_all(&inputs)?;
     let missing: Vec<&str> =
         inputs.iter().filter(|name| !finished.contains_key(name)).map(Name::as_str).collect();

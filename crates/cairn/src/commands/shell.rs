@@ -24,7 +24,7 @@ pub fn run(workspace: &Workspace, args: &Shell, output: Output) -> Result<ExitCo
         ));
     }
     let end = shell.open(&args.command, streams)?;
-    Ok(match end.status {
+    Ok(match end {
         Status::Exit(code) => ExitCode::from(u8::try_from(code).unwrap_or(1)),
         _ => ExitCode::FAILURE,
     })

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::File;
-use std::io::{self, BufWriter, Read};
+use std::io::{self, Read};
 
 use cairn_core::digest;
 use cairn_core::image::Layer;
@@ -12,9 +12,8 @@ use cairn_core::store::Store;
 use cairn_core::tar::{Entry, Kind, is_aufs_record, order};
 
 use super::{Content, Node, NormalError, write};
-
-/// How many links a path may lead through, as in Linux.
-const MAX_LINKS: usize = 40;
+use super::{link_out, scratch};
+use crate::view::{MAX_LINKS, follow_links};
 
 pub struct Builder<'a> {
     store: &'a Store,
@@ -44,11 +43,11 @@ impl<'a> Builder<'a> {
         mode: u32,
         data: impl Read,
     ) -> Result<(), NormalError> {
-        self.add(Entry { path: path.into(), kind, mode, uid: 0, gid: 0 }, data)
+        self.add(Entry::new(path, kind, mode), data)
     }
 
     pub fn add_text(&mut self, path: &str, text: &str) -> Result<(), NormalError> {
-        self.add_own(path, Kind::File { size: text.len() as u64 }, 0o644, text.as_bytes())
+        self.add(Entry::file(path, text.len() as u64), text.as_bytes())
     }
 
     /// Adds an entry. Of two with the same path the later one counts.
@@ -67,12 +66,8 @@ impl<'a> Builder<'a> {
                 self.bytes += size;
             }
             Kind::Hardlink { target } => {
-                let [path, name] =
-                    [&entry.path, target].map(|path| String::from_utf8_lossy(path).into_owned());
-                let file = self
-                    .nodes
-                    .get(&(target.clone(), false))
-                    .ok_or(NormalError::LinkOut { path, target: name })?;
+                let file =
+                    self.nodes.get(&(target.clone(), false)).ok_or_else(|| link_out(&entry.path, target))?;
                 (entry, content) = (Entry { path: entry.path, ..file.entry.clone() }, file.content);
             }
             Kind::Symlink { .. } => entry.mode = 0o777,
@@ -96,7 +91,10 @@ impl<'a> Builder<'a> {
     fn follow_links(&self, path: &mut Vec<u8>) {
         for _ in 0..MAX_LINKS {
             let mut slashes = (0..path.len()).filter(|at| path[*at] == b'/');
-            let Some(end) = slashes.find(|end| self.link_target(&path[..*end]).is_some()) else { return };
+            let is_link = |entry: &Entry| matches!(entry.kind, Kind::Symlink { .. });
+            let Some(end) = slashes.find(|end| self.entry(&path[..*end]).is_some_and(is_link)) else {
+                return;
+            };
             let Some(directory) = self.resolve_directory(&path[..end]) else { return };
             let rest = &path[end + usize::from(directory.is_empty())..];
             *path = [&directory, rest].concat();
@@ -105,31 +103,13 @@ impl<'a> Builder<'a> {
 
     /// The directory of the image that a path leads to, without any link in its name.
     fn resolve_directory(&self, path: &[u8]) -> Option<Vec<u8>> {
-        let mut pending: Vec<&[u8]> = path.rsplit(|byte| *byte == b'/').collect();
-        let (mut reached, mut links) = (Vec::new(), 0..MAX_LINKS);
-        while let Some(name) = pending.pop() {
-            match name {
-                b"" | b"." => {}
-                b".." => drop(reached.pop()),
-                _ => reached.push(name),
-            }
-            if let Some(target) = self.link_target(&reached.join(&b'/')) {
-                links.next()?;
-                reached.truncate(if target.starts_with(b"/") { 0 } else { reached.len() - 1 });
-                pending.extend(target.rsplit(|byte| *byte == b'/'));
-            }
-        }
-        let path = reached.join(&b'/');
-        let entry =
-            self.nodes.get(&(path.clone(), false)).map(|node| &node.entry).or(self.directories.get(&path));
+        let path = follow_links(path, |path| Some(self.entry(path).map_or(&Kind::Dir, |entry| &entry.kind)))?;
+        let entry = self.entry(&path).or(self.directories.get(&path));
         (path.is_empty() || entry?.kind == Kind::Dir).then_some(path)
     }
 
-    fn link_target(&self, path: &[u8]) -> Option<&[u8]> {
-        match &self.nodes.get(&(path.to_vec(), false))?.entry.kind {
-            Kind::Symlink { target } => Some(target),
-            _ => None,
-        }
+    fn entry(&self, path: &[u8]) -> Option<&Entry> {
+        Some(&self.nodes.get(&(path.to_vec(), false))?.entry)
     }
 
     /// Stores the layer. What is added afterwards goes into the next one.
@@ -141,8 +121,7 @@ impl<'a> Builder<'a> {
         self.directories.extend(directories.map(|entry| (entry.path.clone(), entry.clone())));
         let contents = std::mem::replace(&mut self.scratch, scratch(self.store)?);
         (self.bytes, self.count) = (0, 0);
-        let writer = write(nodes, contents, BufWriter::with_capacity(1 << 20, self.store.blob_writer()?))?;
-        let (digest, size) = writer.into_inner().map_err(io::IntoInnerError::into_error)?.commit(None)?;
+        let (digest, size) = write(nodes, contents, self.store.blob_writer()?)?.commit(None)?;
         Ok(Layer { digest, size })
     }
 
@@ -150,11 +129,11 @@ impl<'a> Builder<'a> {
         let slashes = (0..entry.path.len()).filter(|at| entry.path[*at] == b'/');
         for end in slashes.chain((entry.kind == Kind::Opaque).then_some(entry.path.len())).rev() {
             let path = entry.path[..end].to_vec();
-            if self.nodes.contains_key(&(path.clone(), false)) {
+            if self.entry(&path).is_some() {
                 break;
             }
             let below = self.directories.get(&path).cloned();
-            self.insert(below.unwrap_or(Entry { path, kind: Kind::Dir, mode: 0o755, uid: 0, gid: 0 }), None)?;
+            self.insert(below.unwrap_or(Entry::directory(path)), None)?;
         }
         Ok(())
     }
@@ -165,9 +144,4 @@ impl<'a> Builder<'a> {
             .insert((entry.path.clone(), entry.kind == Kind::Opaque), Node { entry, content, mtime: (0, 0) });
         if self.count > Self::MAX_FILES { Err(NormalError::TooLarge) } else { Ok(()) }
     }
-}
-
-/// A file without a name.
-fn scratch(store: &Store) -> Result<File, NormalError> {
-    Ok(File::create_new(store.tmp_dir()?.path().join("contents"))?)
 }

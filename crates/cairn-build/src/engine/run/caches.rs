@@ -11,8 +11,7 @@ use cairn_core::plan::{self, MountKind, Op};
 use super::ownership;
 use crate::engine::stage::{Build, fresh};
 use crate::error::Cause;
-use crate::layer;
-use crate::owner::{LinkOwners, Ownership};
+use crate::owner::LinkOwners;
 use crate::steps::Key;
 
 /// A cache that a later RUN mounts again.
@@ -51,8 +50,7 @@ impl Build<'_> {
                 .collect()
         };
         let (engine, pointer) = (self.package.engine, derived(&key, "last execution"));
-        let last =
-            engine.store.get_step(&pointer)?.and_then(|text| String::from_utf8(text).ok()?.parse().ok());
+        let last = engine.store.get_parsed(&pointer)?;
         let is_whole = |step: &Digest| {
             matches!(self.known(step), Ok(Some(_)))
                 && kept(step).iter().all(|cache| engine.trees.has(&cache.tree))
@@ -62,7 +60,7 @@ impl Build<'_> {
             None => {
                 self.may_execute()?;
                 let step = fresh(&key);
-                engine.store.put_step(&pointer, step.to_string().as_bytes())?;
+                engine.store.put_text(&pointer, step)?;
                 step
             }
         };
@@ -82,10 +80,7 @@ impl Build<'_> {
         user: (u32, u32),
     ) -> Result<(), Cause> {
         let (trees, mut links) = (&self.package.engine.trees, LinkOwners::new());
-        if trees.ownership() == Ownership::Logical {
-            ownership::write_down(place, user, &mut links)?;
-        }
-        layer::capture(place, trees.ownership(), user, &mut links)?;
+        ownership::capture(place, trees.ownership(), user, &mut links)?;
         Ok(trees.commit(place, &cache.tree, links)?)
     }
 }
@@ -98,7 +93,5 @@ fn caches(run: &plan::Run) -> impl Iterator<Item = (&str, &plan::RunMount)> {
 }
 
 fn derived(step: &Digest, what: &str) -> Digest {
-    let mut key = Key::new("cache mount");
-    key.bytes(step.as_bytes()).text(what);
-    key.finish()
+    Key::new("cache mount").digest(step).text(what).finish()
 }

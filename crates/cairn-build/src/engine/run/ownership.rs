@@ -8,13 +8,16 @@ use std::os::unix::fs::MetadataExt;
 use std::path::Path;
 
 use cairn_core::digest::Digest;
+use cairn_core::path::split;
 use cairn_core::store::Store;
 use cairn_core::tar::{self, Owners};
+use cairn_core::text::lossy;
 use cairn_sandbox::LowerMetadata;
 
 use crate::chain::Chain;
 use crate::error::Cause;
 use crate::layer;
+use crate::owner::Ownership;
 use crate::owner::{self, LinkOwners, Owner};
 use crate::request::{Mount, RunRequest};
 use crate::steps::Key;
@@ -36,7 +39,7 @@ pub fn below(store: &Store, chain: &Chain, view: &View, uid: u32) -> Result<Lowe
             }
         }
         let odd = odd_files(store, &tree.id)?;
-        below.private = below.private || uid != 0 && odd.has(PRIVATE);
+        below.private = below.private || uid != 0 && odd.flags.contains(&PRIVATE);
         for path in odd.special {
             let node = view.lookup(&path, false)?.filter(|node| node.path == path);
             if node.is_some_and(|node| node.meta.is_file() && node.meta.mode() & SPECIAL != 0) {
@@ -57,7 +60,7 @@ pub fn has_devices(store: &Store, request: &RunRequest) -> Result<bool, Cause> {
         }
     }
     for (tree, flag) in trees {
-        if odd_files(store, &tree)?.has(flag) {
+        if odd_files(store, &tree)?.flags.contains(&flag) {
             return Ok(true);
         }
     }
@@ -69,7 +72,7 @@ pub fn check_devices(root: &Path) -> io::Result<()> {
     layer::walk(root, b"", &mut |disk, path, meta| {
         let is_device = || rustix::fs::lgetxattr(disk, tar::DEVICE_XATTR, &mut [0u8; 0]).is_ok();
         if meta.is_file() && meta.len() > 0 && is_device() {
-            let path = String::from_utf8_lossy(path);
+            let path = lossy(path);
             return Err(io::Error::other(format!("it wrote to the device /{path}; only those in /dev work")));
         }
         Ok(())
@@ -89,17 +92,9 @@ struct Odd {
     special: Vec<Vec<u8>>,
 }
 
-impl Odd {
-    fn has(&self, flag: u8) -> bool {
-        self.flags.contains(&flag)
-    }
-}
-
 /// Looked up once for each tree: the flags, then the paths, each after a zero byte.
 fn odd_files(store: &Store, tree: &Digest) -> Result<Odd, Cause> {
-    let mut key = Key::new("odd files 2");
-    key.bytes(tree.as_bytes());
-    let key = key.finish();
+    let key = Key::of("odd files 2", tree);
     if let Some(known) = store.get_step(&key)? {
         let mut words = known.split(|byte| *byte == 0).map(<[u8]>::to_vec);
         return Ok(Odd { flags: words.next().into_iter().flatten().collect(), special: words.collect() });
@@ -125,40 +120,36 @@ fn odd_files(store: &Store, tree: &Digest) -> Result<Odd, Cause> {
     Ok(odd)
 }
 
-/// Writes down what root's disk would say of the files that `user` left at `root`: new ones in a
-/// setgid directory have its group.
-pub fn write_down(root: &Path, user: Owner, links: &mut LinkOwners) -> io::Result<()> {
-    let mut groups: BTreeMap<Vec<u8>, u32> = BTreeMap::new();
-    if let Some(group) = group_of_new(root, &fs::symlink_metadata(root)?, user)? {
-        groups.insert(Vec::new(), group);
+/// Makes what `user` left in `root` a tree, and says whether that [is plain](layer::is_plain). In an ordinary user's
+/// store, writes down what root's disk would say: a new file is the user's, with the group of a setgid directory.
+pub fn capture(root: &Path, ownership: Ownership, user: Owner, links: &mut LinkOwners) -> io::Result<bool> {
+    if ownership == Ownership::Disk {
+        return layer::is_plain(root);
     }
+    let mut groups = BTreeMap::from([(Vec::new(), group_of_new(root, &fs::symlink_metadata(root)?, user)?)]);
+    let mut plain = true;
     layer::walk(root, b"", &mut |disk, path, meta| {
-        if owner::is_whiteout(meta) {
-            return Ok(());
-        }
-        let above = path.iter().rposition(|byte| *byte == b'/').map_or(&b""[..], |end| &path[..end]);
-        let carries = meta.is_dir() || meta.is_file();
-        if let Some(&group) = groups.get(above) {
-            if !carries {
-                links.entry(path.to_vec()).or_insert((user.0, group));
-            } else if owner::read_attribute(disk, meta)?.is_none() {
-                owner::write_attribute(disk, meta, (user.0, group))?;
+        plain &= !layer::removes(disk, meta)?;
+        let owner = (user.0, groups[split(path).0]);
+        if meta.is_dir() || meta.is_file() {
+            if owner::read_attribute(disk, meta)?.is_none() {
+                owner::write_attribute(disk, meta, owner)?;
             }
+        } else if !owner::is_whiteout(meta) {
+            links.entry(path.to_vec()).or_insert(owner);
         }
-        if let Some(group) = group_of_new(disk, meta, user)? {
-            groups.insert(path.to_vec(), group);
+        if meta.is_dir() {
+            groups.insert(path.to_vec(), group_of_new(disk, meta, user)?);
         }
         Ok(())
-    })
+    })?;
+    Ok(plain)
 }
 
-/// The group that a directory gives to new files, if that is not the user's own.
-fn group_of_new(disk: &Path, meta: &Metadata, user: Owner) -> io::Result<Option<u32>> {
-    if !meta.is_dir() || meta.mode() & 0o2000 == 0 {
-        return Ok(None);
-    }
-    let (_, group) = owner::read_attribute(disk, meta)?.unwrap_or(user);
-    Ok(Some(group).filter(|group| *group != user.1))
+/// The group that new files get in a directory.
+fn group_of_new(disk: &Path, meta: &Metadata, user: Owner) -> io::Result<u32> {
+    let inherited = if meta.mode() & 0o2000 != 0 { owner::read_attribute(disk, meta)? } else { None };
+    Ok(inherited.unwrap_or(user).1)
 }
 
 #[cfg(test)]
@@ -178,7 +169,7 @@ mod tests {
             fs::set_permissions(root.join("d"), Permissions::from_mode(0o2775))?;
             owner::write_attribute(&root.join("d"), &fs::symlink_metadata(root.join("d"))?, (0, 7))?;
             let mut links = LinkOwners::new();
-            write_down(&root, (5, 6), &mut links)?;
+            capture(&root, Ownership::Logical, (5, 6), &mut links)?;
             let owner = |path: &str| {
                 let disk = root.join(path);
                 owner::read_attribute(&disk, &fs::symlink_metadata(&disk)?)

@@ -9,10 +9,13 @@ use std::fs::File;
 use std::io::{self, Read, Seek};
 use std::path::Path;
 
+use cairn_core::path::split;
 use cairn_core::tar;
+use cairn_core::text::lossy;
 use cairn_packed::Packing;
+use cairn_packed::archive::{head, is_tar};
 
-use super::upper::{Attributes, Content, EPOCH, Upper, split};
+use super::upper::{Attributes, EPOCH, Upper};
 use super::{Copy, Error};
 use crate::view::{Inner, Node, View, join};
 
@@ -21,7 +24,7 @@ pub fn unpack(copy: &Copy<'_>, from: &View, node: &Node, to: &mut Upper) -> Resu
     if !node.meta.is_file() {
         return Ok(false);
     }
-    let name = format!("/{}", String::from_utf8_lossy(&node.path));
+    let name = format!("/{}", lossy(&node.path));
     from.with_file(node, |file| unpack_file(copy, file, &name, to))
 }
 
@@ -43,18 +46,15 @@ pub fn is_archive(path: &Path) -> io::Result<bool> {
 
 /// How an archive is compressed, if it is; `None` if the file is no archive.
 fn packing(file: &mut File) -> io::Result<Option<Option<Packing>>> {
-    let mut head = [0; 512];
-    let length = read_up_to(file, &mut head)?;
+    let mut start = head(file)?;
     file.rewind()?;
-    let packing = Packing::of(&head[..length]).filter(Packing::is_added);
-    let mut length = Ok(length);
+    let packing = Packing::of(&start).filter(Packing::is_added);
     if let Some(packing) = packing {
         // What cannot be decompressed at all only looks compressed by chance.
-        length = read_up_to(&mut packing.unpack(&mut *file), &mut head);
+        start = head(&mut packing.unpack(&mut *file)).unwrap_or_default();
         file.rewind()?;
     }
-    let whole = length.is_ok_and(|length| length == head.len());
-    Ok((whole && tar::is_header(&head)).then_some(packing))
+    Ok(is_tar(&start).then_some(packing))
 }
 
 fn unpack_tar(copy: &Copy<'_>, bytes: Box<dyn Read + '_>, name: &str, to: &mut Upper) -> Result<(), Error> {
@@ -68,7 +68,7 @@ fn unpack_tar(copy: &Copy<'_>, bytes: Box<dyn Read + '_>, name: &str, to: &mut U
         let (dir, file) = split(&entry.path);
         let inside = match last.take().filter(|(known, _)| known == dir) {
             Some((_, inside)) => inside,
-            None => to.enter(&dest, dir)?,
+            None => to.enter(&dest, dir, (0, 0))?,
         };
         let path = join(&inside, file);
         // `--chown` is for the directory only, as in BuildKit.
@@ -78,18 +78,18 @@ fn unpack_tar(copy: &Copy<'_>, bytes: Box<dyn Read + '_>, name: &str, to: &mut U
         last = Some((dir.to_vec(), inside));
         match &entry.kind {
             tar::Kind::Dir => to.directory(&path, &new)?,
-            tar::Kind::File { .. } => to.file(&path, &mut Content::Stream(&mut reader), &new)?,
+            tar::Kind::File { .. } => to.file(&path, &mut reader, &new)?,
             tar::Kind::Symlink { target } => to.symlink(&path, target, &new)?,
             tar::Kind::Hardlink { target } => {
                 let (dir, file) = split(target);
-                let first = join(&to.view().locate_within(&dest, dir)?.0, file);
+                let first = join(&to.view().walk(&dest, dir, true)?.0, file);
                 to.hard_link(&path, &first)?;
             }
             tar::Kind::Fifo | tar::Kind::Char { .. } | tar::Kind::Block { .. } => {
                 to.special(&path, &entry.kind, &new)?;
             }
             tar::Kind::Whiteout | tar::Kind::Opaque => {
-                let why = format!("{} means a deletion", String::from_utf8_lossy(&entry.path));
+                let why = format!("{} means a deletion", lossy(&entry.path));
                 return Err(Error::Archive(name.to_owned(), why));
             }
         }
@@ -100,15 +100,4 @@ fn unpack_tar(copy: &Copy<'_>, bytes: Box<dyn Read + '_>, name: &str, to: &mut U
 /// The time that stock engines give a file: there is none before 1970.
 fn time(stated: (i64, i64)) -> (i64, i64) {
     if stated.0 < 0 { EPOCH } else { stated }
-}
-
-fn read_up_to(file: &mut dyn Read, buffer: &mut [u8]) -> io::Result<usize> {
-    let mut filled = 0;
-    while filled < buffer.len() {
-        match file.read(&mut buffer[filled..])? {
-            0 => break,
-            more => filled += more,
-        }
-    }
-    Ok(filled)
 }

@@ -7,38 +7,28 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::OsStr;
-use std::fs::{self, File, OpenOptions};
-use std::io::{self, Read, Write};
+use std::fs::{self, OpenOptions};
+use std::io::{self, Read};
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::{OpenOptionsExt, PermissionsExt};
-use std::path::{Path, PathBuf};
+use std::os::unix::fs::OpenOptionsExt;
+use std::path::PathBuf;
 use std::sync::Arc;
 
-use cairn_core::digest::Digest;
+use cairn_core::disk::if_present;
+use cairn_core::disk::set_mode;
+use cairn_core::disk::set_time;
+use cairn_core::path::split;
 use cairn_core::tar;
-use rustix::fs::{AtFlags, CWD, FileType, Timespec, Timestamps};
+use cairn_core::text::lossy;
+use rustix::fs::{CWD, FileType};
 
+use super::Error;
 use crate::owner::{self, LinkOwners, Owner, Ownership};
 use crate::times::Origins;
 use crate::view::{Inner, Layer, Node, View, components, join};
 
 /// The time of a package's files.
 pub const EPOCH: (i64, i64) = (0, 0);
-
-/// Something stands where something of another kind should be written.
-#[derive(Debug, thiserror::Error)]
-pub enum WriteError {
-    #[error("/{0} is not a directory, so nothing can be copied into it")]
-    NotDirectory(String),
-    #[error("/{0} is a directory and cannot be replaced by a file")]
-    Directory(String),
-    #[error("/{0} is a directory that was replaced by a file, and cannot become a directory again")]
-    Again(String),
-    #[error("/{0} is a hard link to /{1}, which is not a file of the same archive")]
-    LinkTarget(String, String),
-    #[error("{0}")]
-    Io(#[from] io::Error),
-}
 
 /// The new tree.
 pub struct Upper {
@@ -51,7 +41,8 @@ pub struct Upper {
     ownership: Ownership,
     links: LinkOwners,
     directories: BTreeMap<Inner, Directory>,
-    origins: Origins,
+    /// What each new file is a copy of, if its time is not the same for everybody.
+    pub origins: Origins,
     /// Where something of the trees below has given way.
     replaced: BTreeSet<Inner>,
 }
@@ -67,14 +58,6 @@ enum There {
 impl There {
     fn of(meta: &fs::Metadata) -> Self {
         if meta.is_dir() { Self::Directory } else { Self::Other }
-    }
-}
-
-/// A path parted into its directory and its last name.
-pub fn split(path: &[u8]) -> (&[u8], &[u8]) {
-    match path.iter().rposition(|byte| *byte == b'/') {
-        Some(slash) => (&path[..slash], &path[slash + 1..]),
-        None => (b"", path),
     }
 }
 
@@ -141,27 +124,19 @@ impl Upper {
 
     /// Makes sure that the directory `path` exists, and all above it. New ones are
     /// `owner`'s, with mode 0755. Links on the way are followed; says where it ends.
-    pub fn make_directories(&mut self, path: &[u8], owner: Owner) -> Result<Inner, WriteError> {
-        let (path, node) = self.view.locate(path)?;
-        if let Some(node) = node {
-            if !node.meta.is_dir() {
-                return Err(WriteError::NotDirectory(lossy(&path)));
-            }
-            return Ok(path);
-        }
-        self.directory(&path, &Attributes { owner, mode: 0o755, mtime: self.below.date })?;
-        Ok(path)
+    pub fn make_directories(&mut self, path: &[u8], owner: Owner) -> Result<Inner, Error> {
+        self.enter(b"", path, owner)
     }
 
     /// Makes the directory `path`, whose parents are made as [`Upper::make_directories`]
     /// does; `path` holds no links. If it exists, its attributes are replaced.
-    pub fn directory(&mut self, path: &[u8], new: &Attributes) -> Result<(), WriteError> {
+    pub fn directory(&mut self, path: &[u8], new: &Attributes) -> Result<(), Error> {
         self.parents(path, new.owner)?;
         match self.there(path)? {
-            There::Other => return Err(WriteError::NotDirectory(lossy(path))),
+            There::Other => return Err(Error::NotDirectory(lossy(path))),
             // What is in the old directory would be seen in the new one.
             There::Nothing if self.replaced.contains(path) && self.below_directory(path)?.is_some() => {
-                return Err(WriteError::Again(lossy(path)));
+                return Err(Error::Again(lossy(path)));
             }
             There::Nothing => self.touch_parent(path),
             There::Directory => {}
@@ -174,24 +149,23 @@ impl Upper {
     }
 
     /// Brings every directory above `path` into the new tree; new ones are `owner`'s.
-    pub fn parents(&mut self, path: &[u8], owner: Owner) -> Result<(), WriteError> {
-        let names: Vec<Vec<u8>> = components(path).map(<[u8]>::to_vec).collect();
+    pub fn parents(&mut self, path: &[u8], owner: Owner) -> Result<(), Error> {
         let mut parent = Inner::new();
-        for name in &names[..names.len().saturating_sub(1)] {
+        for name in components(split(path).0) {
             parent = join(&parent, name);
             if self.directories.contains_key(&parent) {
                 continue;
             }
             let mut mtime = self.below.date;
             let (owner, mode) = match self.there(&parent)? {
-                There::Other => return Err(WriteError::NotDirectory(lossy(&parent))),
+                There::Other => return Err(Error::NotDirectory(lossy(&parent))),
                 There::Nothing => {
                     self.touch_parent(&parent);
                     (owner, 0o755)
                 }
                 There::Directory => {
                     let node = self.view.lookup(&parent, false)?;
-                    let node = node.ok_or_else(|| WriteError::NotDirectory(lossy(&parent)))?;
+                    let node = node.ok_or_else(|| Error::NotDirectory(lossy(&parent)))?;
                     if mtime != EPOCH {
                         mtime = self.view.mtime(&node);
                     }
@@ -228,23 +202,20 @@ impl Upper {
         }
     }
 
-    /// The directory `path` as an archive that is unpacked into `dest` means it: links on the way
-    /// are followed as if `dest` were the root. Missing ones are made, as root's.
-    pub fn enter(&mut self, dest: &[u8], path: &[u8]) -> Result<Inner, WriteError> {
-        let (path, node) = self.view.locate_within(dest, path)?;
+    /// The same as an archive that is unpacked into `dest` means it: links are followed as if `dest` were the root.
+    pub fn enter(&mut self, dest: &[u8], path: &[u8], owner: Owner) -> Result<Inner, Error> {
+        let (path, node) = self.view.walk(dest, path, true)?;
         match node {
-            Some(node) if !node.meta.is_dir() => return Err(WriteError::NotDirectory(lossy(&path))),
+            Some(node) if !node.meta.is_dir() => return Err(Error::NotDirectory(lossy(&path))),
             Some(_) => {}
-            None => {
-                self.directory(&path, &Attributes { owner: (0, 0), mode: 0o755, mtime: self.below.date })?
-            }
+            None => self.directory(&path, &Attributes { owner, mode: 0o755, mtime: self.below.date })?,
         }
         Ok(path)
     }
 
     /// Lets whatever is at `path` give way to an entry of an archive, but for a directory to a
     /// directory.
-    pub fn replace(&mut self, path: &[u8], directory: bool) -> Result<(), WriteError> {
+    pub fn replace(&mut self, path: &[u8], directory: bool) -> Result<(), Error> {
         self.parents(path, (0, 0))?;
         match self.there(path)? {
             There::Nothing => return Ok(()),
@@ -252,16 +223,15 @@ impl Upper {
             There::Directory | There::Other => {}
         }
         let disk = self.disk(path);
-        match fs::symlink_metadata(&disk) {
-            Ok(meta) if meta.is_dir() => {
+        match if_present(fs::symlink_metadata(&disk))? {
+            Some(meta) if meta.is_dir() => {
                 fs::remove_dir_all(&disk)?;
                 let inside = |other: &Inner| other.starts_with(&[path, b"/"].concat()) || other == path;
                 self.directories.retain(|other, _| !inside(other));
                 self.links.retain(|other, _| !inside(other));
             }
-            Ok(_) => fs::remove_file(&disk)?,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            Err(error) => return Err(error.into()),
+            Some(_) => fs::remove_file(&disk)?,
+            None => {}
         }
         self.links.remove(path);
         self.replaced.insert(path.to_vec());
@@ -269,28 +239,23 @@ impl Upper {
     }
 
     /// Makes room for something that is no directory at `path`.
-    fn vacate(&mut self, path: &[u8], owner: Owner) -> Result<PathBuf, WriteError> {
+    fn vacate(&mut self, path: &[u8], owner: Owner) -> Result<PathBuf, Error> {
         self.parents(path, owner)?;
         if self.there(path)? == There::Directory {
-            return Err(WriteError::Directory(lossy(path)));
+            return Err(Error::Directory(lossy(path)));
         }
         self.origins.set(path, None);
         self.touch_parent(path);
         let disk = self.disk(path);
-        match fs::remove_file(&disk) {
-            Err(error) if error.kind() != io::ErrorKind::NotFound => Err(error.into()),
-            _ => Ok(disk),
-        }
+        if_present(fs::remove_file(&disk))?;
+        Ok(disk)
     }
 
     /// What is at `path`, in the new tree or below it. The directories above it are in
     /// the new tree already.
     fn there(&mut self, path: &[u8]) -> io::Result<There> {
-        match fs::symlink_metadata(self.disk(path)) {
-            Ok(meta) if owner::is_whiteout(&meta) => return Ok(There::Nothing),
-            Ok(meta) => return Ok(There::of(&meta)),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            Err(error) => return Err(error),
+        if let Some(meta) = if_present(fs::symlink_metadata(self.disk(path)))? {
+            return Ok(if owner::is_whiteout(&meta) { There::Nothing } else { There::of(&meta) });
         }
         if self.replaced.contains(path) {
             return Ok(There::Nothing);
@@ -319,34 +284,30 @@ impl Upper {
     }
 
     /// Writes a regular file with all that `content` gives.
-    pub fn file(
-        &mut self,
-        path: &[u8],
-        content: &mut Content<'_>,
-        new: &Attributes,
-    ) -> Result<(), WriteError> {
+    pub fn file(&mut self, path: &[u8], mut content: impl Read, new: &Attributes) -> Result<(), Error> {
         let disk = self.vacate(path, new.owner)?;
-        let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&disk)?;
-        match content {
-            Content::File(from) => io::copy(from, &mut file).map(drop)?,
-            Content::Bytes(bytes) => file.write_all(bytes)?,
-            Content::Stream(from) => io::copy(from, &mut file).map(drop)?,
-        }
-        drop(file);
+        io::copy(
+            &mut content,
+            &mut OpenOptions::new().write(true).create_new(true).mode(0o600).open(&disk)?,
+        )?;
+        self.apply(path, new)
+    }
+
+    fn apply(&mut self, path: &[u8], new: &Attributes) -> Result<(), Error> {
         self.own(path, new.owner)?;
         // After the owner: giving a file away clears its set-id bits.
-        fs::set_permissions(&disk, fs::Permissions::from_mode(new.mode))?;
-        set_time(&disk, new.mtime)?;
-        Ok(())
+        let disk = self.disk(path);
+        set_mode(&disk, new.mode)?;
+        Ok(set_time(&disk, new.mtime)?)
     }
 
     /// Makes `path` another name of `first`, a file or link of this tree.
-    pub fn hard_link(&mut self, path: &[u8], first: &[u8]) -> Result<(), WriteError> {
+    pub fn hard_link(&mut self, path: &[u8], first: &[u8]) -> Result<(), Error> {
         // An archive says what `first` is: no link may be on the way to it.
         let node = self.view.lookup(first, false)?;
         let here = fs::symlink_metadata(self.disk(first)).is_ok();
         if !here || path == first || node.is_none_or(|node| node.path != first || node.meta.is_dir()) {
-            return Err(WriteError::LinkTarget(lossy(path), lossy(first)));
+            return Err(Error::LinkTarget(lossy(path), lossy(first)));
         }
         let disk = self.vacate(path, (0, 0))?;
         fs::hard_link(self.disk(first), disk)?;
@@ -358,7 +319,7 @@ impl Upper {
     }
 
     /// Makes a symbolic link.
-    pub fn symlink(&mut self, path: &[u8], target: &[u8], new: &Attributes) -> Result<(), WriteError> {
+    pub fn symlink(&mut self, path: &[u8], target: &[u8], new: &Attributes) -> Result<(), Error> {
         let disk = self.vacate(path, new.owner)?;
         std::os::unix::fs::symlink(OsStr::from_bytes(target), &disk)?;
         self.own(path, new.owner)?;
@@ -366,7 +327,7 @@ impl Upper {
     }
 
     /// Makes a fifo or a device.
-    pub fn special(&mut self, path: &[u8], kind: &tar::Kind, new: &Attributes) -> Result<(), WriteError> {
+    pub fn special(&mut self, path: &[u8], kind: &tar::Kind, new: &Attributes) -> Result<(), Error> {
         let disk = self.vacate(path, new.owner)?;
         if *kind == tar::Kind::Fifo {
             let mode = rustix::fs::Mode::from_raw_mode(0o600);
@@ -374,19 +335,7 @@ impl Upper {
         } else {
             tar::make_device(&disk, kind)?;
         }
-        self.own(path, new.owner)?;
-        fs::set_permissions(&disk, fs::Permissions::from_mode(new.mode))?;
-        Ok(set_time(&disk, new.mtime)?)
-    }
-
-    /// Notes what the new file at `path` is a copy of, if its time is not the same for everybody.
-    pub fn came_from(&mut self, path: &[u8], origin: Option<Digest>) {
-        self.origins.set(path, origin);
-    }
-
-    /// What has been noted.
-    pub fn take_origins(&mut self) -> Origins {
-        std::mem::take(&mut self.origins)
+        self.apply(path, new)
     }
 
     fn own(&mut self, path: &[u8], owner: Owner) -> io::Result<()> {
@@ -397,30 +346,9 @@ impl Upper {
     pub fn finish(self) -> io::Result<LinkOwners> {
         for (path, directory) in self.directories.iter().rev() {
             let disk = self.disk(path);
-            fs::set_permissions(&disk, fs::Permissions::from_mode(directory.mode))?;
+            set_mode(&disk, directory.mode)?;
             set_time(&disk, directory.mtime)?;
         }
         Ok(self.links)
     }
-}
-
-/// Where the bytes of a new file come from.
-pub enum Content<'a> {
-    /// All that is left in an open file; the kernel copies it.
-    File(&'a File),
-    /// These.
-    Bytes(&'a [u8]),
-    /// All that it gives.
-    Stream(&'a mut dyn Read),
-}
-
-/// Sets when `disk` was last read and changed; a link is not followed.
-pub fn set_time(disk: &Path, (seconds, nanoseconds): (i64, i64)) -> io::Result<()> {
-    let time = Timespec { tv_sec: seconds, tv_nsec: nanoseconds as _ };
-    let times = Timestamps { last_access: time, last_modification: time };
-    Ok(rustix::fs::utimensat(CWD, disk, &times, AtFlags::SYMLINK_NOFOLLOW)?)
-}
-
-fn lossy(path: &[u8]) -> String {
-    String::from_utf8_lossy(path).into_owned()
 }

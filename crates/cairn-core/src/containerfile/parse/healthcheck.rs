@@ -2,14 +2,13 @@
 
 use super::{Line, Parser};
 use crate::containerfile::Error;
-use crate::containerfile::flags::Flags;
 use crate::image::Healthcheck;
 
 /// In the order of [`Healthcheck::numbers`].
 const FLAGS: [&str; 5] = ["interval", "timeout", "start-period", "start-interval", "retries"];
 
 pub(super) fn options(parser: &Parser<'_>, line: &Line<'_>) -> Result<Healthcheck, Error> {
-    let flags = Flags::new(parser.source, line.flags.clone(), "HEALTHCHECK", &FLAGS, &[])?;
+    let flags = parser.flags(line, &FLAGS, &[])?;
     let mut check = Healthcheck::default();
     for (name, number) in FLAGS.into_iter().zip(&mut check.numbers) {
         let Some(word) = flags.value(name)? else { continue };

@@ -10,24 +10,16 @@ use crate::containerfile::split::{self, NoJson};
 use crate::containerfile::{Add, Arg, Command, Copy, Error, Heredoc, Kind, Pair, Run, Transfer, Word};
 use crate::image::Healthcheck;
 
-/// Parses one line. Also says where the last here-document ends, if there is one.
-pub(super) fn parse(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {
-    let kind = match line.name.as_str() {
-        "RUN" => return run(parser, line),
-        "COPY" => return copy(parser, line),
-        "ADD" => return add(parser, line),
-        "HEALTHCHECK" => Kind::Healthcheck(healthcheck(parser, line)?),
-        _ => {
-            Flags::new(parser.source, line.flags.clone(), &line.name, &[], &[])?;
-            plain(parser, line)?
-        }
-    };
-    Ok((kind, None))
-}
-
 /// Instructions without flags and here-documents.
-fn plain(parser: &Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
+pub(super) fn parse(parser: &mut Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
+    if !matches!(line.name.as_str(), "RUN" | "COPY" | "ADD" | "HEALTHCHECK") {
+        parser.flags(&line, &[], &[])?;
+    }
     Ok(match line.name.as_str() {
+        "RUN" => run(parser, line)?,
+        "COPY" => copy(parser, line)?,
+        "ADD" => add(parser, line)?,
+        "HEALTHCHECK" => Kind::Healthcheck(healthcheck(parser, line)?),
         "ARG" => Kind::Arg(args(parser, &line)?),
         "ENV" => Kind::Env(pairs(parser, &line)?),
         "LABEL" => Kind::Label(pairs(parser, &line)?),
@@ -43,10 +35,7 @@ fn plain(parser: &Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
             let mut ports = parser.counted(split::blanks(&line.rest))?;
             not_empty(parser, &line, &ports, "at least one port, such as EXPOSE 80/tcp")?;
             ports.sort_by(|a, b| a.text.cmp(&b.text));
-            for port in &ports {
-                parser.check(port, Rules::word(parser.lines.escape))?;
-            }
-            Kind::Expose(ports)
+            Kind::Expose(parser.all_checked(ports)?)
         }
         other => unreachable!("{other} was checked to be one of the instructions above"),
     })
@@ -80,7 +69,7 @@ fn json(parser: &Parser<'_>, line: &Line<'_>) -> Result<Option<Vec<Word>>, Error
         Ok(words) => {
             // An argument with a NUL could not be given to any program.
             match words.iter().find(|word| word.text.contains('\0')) {
-                Some(word) => Err(parser.source.error(word.span(), "a NUL character", "text")),
+                Some(word) => parser.refuse(word.span(), "a NUL character", "text"),
                 None => parser.counted(words).map(Some),
             }
         }
@@ -91,11 +80,11 @@ fn json(parser: &Parser<'_>, line: &Line<'_>) -> Result<Option<Vec<Word>>, Error
                 "text after a list: Docker 26 drops it, later versions run the whole line in a shell";
             let expected =
                 "the list alone; put a comment on its own line, and write a shell command without [ ]";
-            Err(parser.source.error(span, message, expected))
+            parser.refuse(span, message, expected)
         }
         Err(NoJson::NotAString(at)) => {
             let span = line.rest.locate_range(at..at + 1);
-            Err(parser.source.error(span, "the list has an item that is not a string", "\"…\""))
+            parser.refuse(span, "the list has an item that is not a string", "\"…\"")
         }
     }
 }
@@ -110,9 +99,9 @@ fn list(parser: &Parser<'_>, line: &Line<'_>, expected: &str) -> Result<Vec<Word
     let words: Vec<Word> = words.iter().map(Word::trim).collect();
     not_empty(parser, line, &words, expected)?;
     if let Some(word) = words.iter().find(|word| word.text.is_empty()) {
-        return Err(parser.source.error(word.span(), "an empty string", expected));
+        return parser.refuse(word.span(), "an empty string", expected);
     }
-    words.into_iter().map(|word| parser.checked(word)).collect()
+    parser.all_checked(words)
 }
 
 fn args(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<Arg>, Error> {
@@ -122,10 +111,8 @@ fn args(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<Arg>, Error> {
 }
 
 fn arg(parser: &Parser<'_>, word: &Word) -> Result<Arg, Error> {
-    let (name, default) = match word.text.find('=') {
-        Some(at) => (word.slice(0..at), Some(parser.checked(word.slice_from(at + 1))?)),
-        None => (word.clone(), None),
-    };
+    let (name, default) = word.split_assignment();
+    let default = parser.checked_if_any(default)?;
     if parser.is_application {
         // Docker takes any word for a name, even those of a remark behind the argument. It also removes quotes from
         // the name and expands it, which matters only if it gets a value.
@@ -139,7 +126,7 @@ fn arg(parser: &Parser<'_>, word: &Word) -> Result<Arg, Error> {
     if !is_name {
         let message = format!("{:?} is not a valid argument name", name.text);
         let span = if name.text.is_empty() { word.span() } else { name.span() };
-        return Err(parser.source.error(span, message, "letters, digits and _, not starting with a digit"));
+        return parser.refuse(span, message, "letters, digits and _, not starting with a digit");
     }
     Ok(Arg { span: word.span(), name: name.text, default })
 }
@@ -152,16 +139,16 @@ fn pairs(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<Pair>, Error> {
         let (key, value) = split::first(&line.rest);
         if value.text.is_empty() {
             let message = format!("{} {} has no value", line.name, key.text);
-            return Err(parser.source.error(key.span(), message, "KEY=VALUE"));
+            return parser.refuse(key.span(), message, "KEY=VALUE");
         }
         return Ok(vec![pair(parser, key, value)?]);
     }
-    let cut = |word: &Word| match word.text.find('=') {
-        Some(at) => pair(parser, word.slice(0..at), word.slice_from(at + 1)),
-        None => {
+    let cut = |word: &Word| match word.split_assignment() {
+        (key, Some(value)) => pair(parser, key, value),
+        (_, None) => {
             let message = format!("{:?} has no =", word.text);
             let expected = "KEY=VALUE; a value with spaces needs quotes";
-            Err(parser.source.error(word.span(), message, expected))
+            parser.refuse(word.span(), message, expected)
         }
     };
     words.iter().map(cut).collect()
@@ -169,7 +156,7 @@ fn pairs(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<Pair>, Error> {
 
 fn pair(parser: &Parser<'_>, key: Word, value: Word) -> Result<Pair, Error> {
     if key.text.is_empty() {
-        return Err(parser.source.error(key.span(), "a value without a name", "KEY=VALUE"));
+        return parser.refuse(key.span(), "a value without a name", "KEY=VALUE");
     }
     Ok(Pair { key: parser.checked(key)?, value: parser.checked(value)? })
 }
@@ -178,9 +165,9 @@ fn shell(parser: &Parser<'_>, line: &Line<'_>) -> Result<Vec<String>, Error> {
     match json(parser, line)? {
         Some(words) if !words.is_empty() => Ok(words.into_iter().map(|word| word.text).collect()),
         _ => {
-            let span = if line.rest.text.is_empty() { line.name_span } else { line.rest.span() };
+            let span = line.value_span();
             let message = "SHELL takes a list of strings";
-            Err(parser.source.error(span, message, "SHELL [\"/bin/bash\", \"-c\"]"))
+            parser.refuse(span, message, "SHELL [\"/bin/bash\", \"-c\"]")
         }
     }
 }
@@ -196,22 +183,22 @@ fn command(parser: &Parser<'_>, line: &Line<'_>) -> Result<Command, Error> {
     })
 }
 
-fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {
+fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
     if let Some(flag) = line.flags.iter().find(|flag| matches!(flag.name.as_str(), "security" | "device")) {
         let message = format!("RUN --{} is not supported", flag.name);
-        return Err(parser.source.error(flag.span, message, "no such flag: every RUN has the same rights"));
+        return parser.refuse(flag.span, message, "no such flag: every RUN has the same rights");
     }
-    let flags = Flags::new(parser.source, line.flags.clone(), "RUN", &["network"], &["mount"])?;
+    let flags = parser.flags(&line, &["network"], &["mount"])?;
     let network = flags.value("network")?;
     let wants_network =
         parser.is_application && network.as_ref().is_none_or(|network| network.text == "default");
     if let Some(network) = network.filter(|network| !wants_network && network.text != "none") {
         if parser.is_application {
             let expected = "no flag, and cairn build --allow-network";
-            return Err(parser.source.error(network.span(), "RUN never shares the host's network", expected));
+            return parser.refuse(network.span(), "RUN never shares the host's network", expected);
         }
         let expected = "no flag, or --network=none; download files with ADD --checksum=sha256:… URL";
-        return Err(parser.source.error(network.span(), "RUN never has a network", expected));
+        return parser.refuse(network.span(), "RUN never has a network", expected);
     }
     let mounts = flags.values("mount")?;
     let mounts = mounts.iter().map(|value| mount::parse(parser, value)).collect::<Result<_, _>>()?;
@@ -223,8 +210,7 @@ fn run(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), E
         Command::Shell(_) => parser.heredocs(line.whole)?,
         Command::Exec(_) => Vec::new(),
     };
-    let end = last_end(&heredocs);
-    Ok((Kind::Run(Run { command, heredocs, wants_network, mounts }), end))
+    Ok(Kind::Run(Run { command, heredocs, wants_network, mounts }))
 }
 
 fn healthcheck(parser: &Parser<'_>, line: Line<'_>) -> Result<Healthcheck, Error> {
@@ -243,47 +229,38 @@ fn healthcheck(parser: &Parser<'_>, line: Line<'_>) -> Result<Healthcheck, Error
     Ok(Healthcheck { test, ..options })
 }
 
-/// Where the line with the last terminator ends.
-fn last_end(heredocs: &[Heredoc]) -> Option<u32> {
-    heredocs.last().map(|heredoc| heredoc.content.span().end + heredoc.name.len() as u32)
-}
-
-fn copy(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {
+fn copy(parser: &mut Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
     let known = ["chmod", "chown", "from", "link", "parents"];
-    let flags = Flags::new(parser.source, line.flags.clone(), "COPY", &known, &["exclude"])?;
+    let flags = parser.flags(&line, &known, &["exclude"])?;
     let from = flags.value("from")?;
     if let Some(from) = from.as_ref().filter(|from| from.text.contains('$')) {
-        return Err(parser.source.error(
+        return parser.refuse(
             from.span(),
             "--from is never expanded",
             "a name; FROM may use a global ARG, and --from that stage",
-        ));
+        );
     }
     let parents = flags.switch("parents")?.unwrap_or(false);
-    let (transfer, end) = transfer(parser, &line, &flags)?;
-    Ok((Kind::Copy(Copy { from, transfer, parents }), end))
+    Ok(Kind::Copy(Copy { from, transfer: transfer(parser, &line, &flags)?, parents }))
 }
 
-fn add(parser: &mut Parser<'_>, line: Line<'_>) -> Result<(Kind, Option<u32>), Error> {
+fn add(parser: &mut Parser<'_>, line: Line<'_>) -> Result<Kind, Error> {
     if let Some(flag) = line.flags.iter().find(|flag| flag.name == "keep-git-dir") {
         let message = "ADD from a Git repository is not supported";
         let expected = "an archive, by ADD --checksum=sha256:… URL";
-        return Err(parser.source.error(flag.span, message, expected));
+        return parser.refuse(flag.span, message, expected);
     }
     let known = ["checksum", "chmod", "chown", "link", "unpack"];
-    let flags = Flags::new(parser.source, line.flags.clone(), "ADD", &known, &["exclude"])?;
-    let checksum = flags.value("checksum")?.map(|word| parser.checked(word)).transpose()?;
-    let unpack = flags.switch("unpack")?;
-    let (transfer, end) = transfer(parser, &line, &flags)?;
-    Ok((Kind::Add(Add { checksum, unpack, transfer }), end))
+    let flags = parser.flags(&line, &known, &["exclude"])?;
+    Ok(Kind::Add(Add {
+        checksum: parser.checked_if_any(flags.value("checksum")?)?,
+        unpack: flags.switch("unpack")?,
+        transfer: transfer(parser, &line, &flags)?,
+    }))
 }
 
 /// Sources, destination and the flags that `COPY` and `ADD` share.
-fn transfer(
-    parser: &mut Parser<'_>,
-    line: &Line<'_>,
-    flags: &Flags<'_>,
-) -> Result<(Transfer, Option<u32>), Error> {
+fn transfer(parser: &mut Parser<'_>, line: &Line<'_>, flags: &Flags<'_>) -> Result<Transfer, Error> {
     let as_json = json(parser, line)?;
     let heredocs = if as_json.is_none() { parser.heredocs(line.whole)? } else { Vec::new() };
     let mut words = match as_json {
@@ -299,33 +276,24 @@ fn transfer(
         })?;
     }
     let Some(dest) = words.pop().filter(|_| !words.is_empty()) else {
-        let span = if line.rest.text.is_empty() { line.name_span } else { line.rest.span() };
+        let span = line.value_span();
         let message = format!("{} needs a source and a destination", line.name);
-        return Err(parser.source.error(span, message, format!("{} SOURCE… DEST", line.name)));
+        return parser.refuse(span, message, format!("{} SOURCE… DEST", line.name));
     };
     if Mark::parse(&dest.text).is_some() {
         let message = "a here-document cannot be the destination";
-        return Err(parser.source.error(dest.span(), message, "a path"));
+        return parser.refuse(dest.span(), message, "a path");
     }
-    let end = last_end(&heredocs);
     let (sources, inline) = part_inline(parser, words, heredocs)?;
-    let checked = |word: Option<Word>| word.map(|word| parser.checked(word)).transpose();
-    Ok((
-        Transfer {
-            sources: sources.into_iter().map(|word| parser.checked(word)).collect::<Result<_, _>>()?,
-            inline,
-            chown: checked(flags.value("chown")?)?,
-            chmod: checked(flags.value("chmod")?)?,
-            link: flags.switch("link")?.unwrap_or(false),
-            exclude: flags
-                .values("exclude")?
-                .into_iter()
-                .map(|word| parser.checked(word))
-                .collect::<Result<_, _>>()?,
-            dest: parser.checked(dest)?,
-        },
-        end,
-    ))
+    Ok(Transfer {
+        sources: parser.all_checked(sources)?,
+        inline,
+        chown: parser.checked_if_any(flags.value("chown")?)?,
+        chmod: parser.checked_if_any(flags.value("chmod")?)?,
+        link: flags.switch("link")?.unwrap_or(false),
+        exclude: parser.all_checked(flags.values("exclude")?)?,
+        dest: parser.checked(dest)?,
+    })
 }
 
 /// Parts the sources that are here-documents from those that are paths.
@@ -334,13 +302,10 @@ fn part_inline(
     words: Vec<Word>,
     heredocs: Vec<Heredoc>,
 ) -> Result<(Vec<Word>, Vec<Heredoc>), Error> {
-    let (inline, paths): (Vec<Word>, Vec<Word>) = if heredocs.is_empty() {
-        (Vec::new(), words)
-    } else {
-        words.into_iter().partition(|word| Mark::parse(&word.text).is_some())
-    };
+    let (inline, paths): (Vec<Word>, Vec<Word>) =
+        words.into_iter().partition(|word| !heredocs.is_empty() && Mark::parse(&word.text).is_some());
     let first = inline.first().or(paths.first()).map(Word::span).unwrap_or_default();
-    let error = |message: &str, expected: &str| Err(parser.source.error(first, message, expected));
+    let error = |message: &str, expected: &str| parser.refuse(first, message, expected);
     if inline.len() != heredocs.len() {
         return error("a here-document that is not a source", "a name without spaces, such as <<EOF");
     }

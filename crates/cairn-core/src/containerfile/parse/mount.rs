@@ -61,13 +61,10 @@ pub(super) fn parse(parser: &Parser<'_>, value: &Word) -> Result<Mount, Error> {
             .any(|field| matches!(&*field.text.to_ascii_lowercase(), "type=secret" | "type=ssh"));
     let mut fields = Vec::new();
     for field in mount_fields(value) {
-        let (key, value) = match field.text.find('=') {
-            Some(at) => (field.slice(0..at), Some(parser.checked(field.slice_from(at + 1))?)),
-            None => (field.clone(), None),
-        };
+        let (key, value) = field.split_assignment();
+        let value = parser.checked_if_any(value)?;
         let name = key.text.to_ascii_lowercase();
-        let error =
-            |message: String, expected: String| Err(parser.source.error(field.span(), message, expected));
+        let error = |message: String, expected: String| parser.refuse(field.span(), message, expected);
         if is_left_to_plan {
             fields.push((name, value));
             continue;

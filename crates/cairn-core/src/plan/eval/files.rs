@@ -2,6 +2,9 @@
 
 use std::str::FromStr;
 
+use percent_encoding::percent_decode_str;
+
+use super::Effect;
 use super::Planner;
 use crate::containerfile::ignore::Patterns;
 use crate::containerfile::wildcard::{self, Refused};
@@ -15,17 +18,15 @@ use crate::plan::{
     Account, Copy, CopyFrom, DEBIAN_MIRROR, Fetch, InlineFile, Mkdir, Mode, Op, Registry, SourceUrl,
 };
 use crate::url::{Address, is_http};
-use percent_encoding::percent_decode_str;
 
-/// The parts of `COPY` and `ADD` with all variables replaced.
+/// What `COPY` and `ADD` have in common, with all variables replaced.
 struct Expanded {
+    /// As they are written.
     sources: Vec<(String, Word)>,
-    /// As written, for the history.
-    dest: String,
-    chown: Option<(String, Account)>,
-    chmod: Option<(String, Mode)>,
-    exclude: Vec<String>,
-    inline: Vec<InlineFile>,
+    /// What follows the instruction in the history: ` --chown=1:2 a b /c # buildkit`, as BuildKit words it.
+    history: String,
+    /// The step, if the sources are in the context.
+    copy: Copy,
 }
 
 pub(super) fn copy(
@@ -33,7 +34,7 @@ pub(super) fn copy(
     state: &State,
     stage: usize,
     line: &CopyLine,
-) -> Result<(Op, String), Error> {
+) -> Result<Effect, Error> {
     let from = match &line.from {
         None => CopyFrom::Context,
         Some(from) => copy_from(planner, planner.stages.source(stage, from)?),
@@ -43,38 +44,24 @@ pub(super) fn copy(
         if is_remote(source) {
             let message = "COPY does not fetch";
             let expected = "ADD --checksum=sha256:… URL DEST";
-            return Err(planner.recipe.error(word.span(), message, expected));
+            return planner.refuse(word.span(), message, expected);
         }
         refuse_git(planner, source, word)?;
     }
+    let mut copy = Copy { from, parents: line.parents, ..parts.copy };
+    if line.parents {
+        copy.sources = parts.sources.iter().map(|(source, _)| with_pivot(source)).collect();
+    }
     let parents = if line.parents { " --parents" } else { "" };
-    let history = history(&format!("COPY{parents}"), &parts);
-    let sources = parts.sources.iter().map(|(source, _)| match line.parents {
-        true => with_pivot(source),
-        false => absolute(source),
-    });
-    let copy = Copy {
-        from,
-        sources: sources.collect(),
-        dest: destination(planner, state, &parts, &line.transfer)?,
-        inline: parts.inline,
-        chown: parts.chown.map(|(_, account)| account),
-        chmod: parts.chmod.map(|(_, mode)| mode),
-        link: line.transfer.link,
-        parents: line.parents,
-        exclude: parts.exclude,
-        unpack: false,
-    };
-    Ok((Op::Copy(copy), history))
+    Ok((Some(Op::Copy(copy)), format!("COPY{parents}{}", parts.history)))
 }
 
-pub(super) fn add(planner: &Planner<'_>, state: &State, line: &Add) -> Result<(Op, String), Error> {
+pub(super) fn add(planner: &Planner<'_>, state: &State, line: &Add) -> Result<Effect, Error> {
     let parts = expand(planner, state, &line.transfer)?;
-    let history = history("ADD", &parts);
-    let dest = destination(planner, state, &parts, &line.transfer)?;
+    let history = format!("ADD{}", parts.history);
     if let Some((source, word)) = parts.sources.iter().find(|(source, _)| is_remote(source)) {
-        let fetch = fetch(planner, state, line, (source, word), &parts, dest)?;
-        return Ok((Op::Fetch(fetch), history));
+        let fetch = fetch(planner, state, line, (source, word), parts.copy)?;
+        return Ok((Some(Op::Fetch(fetch)), history));
     }
     for (source, word) in &parts.sources {
         refuse_git(planner, source, word)?;
@@ -96,19 +83,7 @@ pub(super) fn add(planner: &Planner<'_>, state: &State, line: &Add) -> Result<(O
             ),
         });
     }
-    let copy = Copy {
-        from: CopyFrom::Context,
-        sources: parts.sources.iter().map(|(source, _)| absolute(source)).collect(),
-        dest,
-        inline: parts.inline,
-        chown: parts.chown.map(|(_, account)| account),
-        chmod: parts.chmod.map(|(_, mode)| mode),
-        link: line.transfer.link,
-        parents: false,
-        exclude: parts.exclude,
-        unpack: line.unpack.unwrap_or(true),
-    };
-    Ok((Op::Copy(copy), history))
+    Ok((Some(Op::Copy(Copy { unpack: line.unpack.unwrap_or(true), ..parts.copy })), history))
 }
 
 /// The step of a `WORKDIR` whose absolute path is `path`, unless it is `/`.
@@ -140,7 +115,6 @@ pub(super) fn copy_from(planner: &Planner<'_>, origin: Origin) -> CopyFrom {
 }
 
 fn expand(planner: &Planner<'_>, state: &State, line: &Transfer) -> Result<Expanded, Error> {
-    let word = |word: &Word| planner.word(state, word);
     let mirror = match state.mirror.is_some() {
         true => Mirror::Symbol,
         false => Mirror::Unknown,
@@ -165,33 +139,38 @@ fn expand(planner: &Planner<'_>, state: &State, line: &Transfer) -> Result<Expan
         Patterns::new([&text]).map_err(|bad| bad_pattern(word, &text, bad.why))?;
         Ok(text)
     };
-    let chown = line.chown.as_ref().map(|owner| {
-        let text = word(owner)?;
+    let mut history = String::new();
+    let (mut chown, mut chmod) = (None, None);
+    if let Some(word) = &line.chown {
+        let text = planner.word(state, word)?;
         // As in Docker, an unset variable leaves the files with their usual owner.
-        if text.is_empty() {
-            return Ok(None);
+        if !text.is_empty() {
+            chown = Some(planner.read(word, &text, "owns no files", Account::for_files)?);
+            history += &format!(" --chown={text}");
         }
-        let account = Account::for_files(&text).map_err(|expected| {
-            let message = format!("{text:?} owns no files");
-            planner.recipe.error(owner.span(), message, expected)
-        })?;
-        Ok(Some((text, account)))
-    });
-    let chmod = line.chmod.as_ref().map(|mode| {
-        let text = word(mode)?;
-        let parsed = Mode::parse(&text).map_err(|expected| {
-            planner.recipe.error(mode.span(), format!("{text:?} is not a mode"), expected)
-        })?;
-        Ok((text, parsed))
-    });
-    Ok(Expanded {
-        sources: line.sources.iter().map(source).collect::<Result<_, Error>>()?,
-        dest: word(&line.dest)?,
-        chown: chown.transpose()?.flatten(),
-        chmod: chmod.transpose()?,
+    }
+    if let Some(word) = &line.chmod {
+        let text = planner.word(state, word)?;
+        chmod = Some(planner.read(word, &text, "is not a mode", Mode::parse)?);
+        history += &format!(" --chmod={text}");
+    }
+    let sources = line.sources.iter().map(source).collect::<Result<Vec<_>, Error>>()?;
+    let dest = planner.word(state, &line.dest)?;
+    history.extend(sources.iter().map(|(source, _)| format!(" {source}")));
+    history.extend(line.inline.iter().map(|file| format!(" <<{}", file.name)));
+    let copy = Copy {
+        from: CopyFrom::Context,
+        sources: sources.iter().map(|(source, _)| absolute(source)).collect(),
         exclude: line.exclude.iter().map(exclude).collect::<Result<_, _>>()?,
         inline: line.inline.iter().map(|doc| inline(planner, state, doc)).collect::<Result<_, _>>()?,
-    })
+        dest: destination(planner, state, &dest, line)?,
+        chown,
+        chmod,
+        link: line.link,
+        parents: false,
+        unpack: false,
+    };
+    Ok(Expanded { sources, history: format!("{history} {dest} # buildkit"), copy })
 }
 
 fn inline(planner: &Planner<'_>, state: &State, heredoc: &Heredoc) -> Result<InlineFile, Error> {
@@ -203,34 +182,12 @@ fn inline(planner: &Planner<'_>, state: &State, heredoc: &Heredoc) -> Result<Inl
     Ok(InlineFile { name: heredoc.name.clone(), data: text.into_bytes() })
 }
 
-/// `COPY --chown=1:2 a b /c # buildkit`, as BuildKit words it.
-fn history(instruction: &str, parts: &Expanded) -> String {
-    let mut text = instruction.to_owned();
-    let flag =
-        |name, value: Option<&str>| value.map(|value| format!(" --{name}={value}")).unwrap_or_default();
-    text += &flag("chown", parts.chown.as_ref().map(|(text, _)| text.as_str()));
-    text += &flag("chmod", parts.chmod.as_ref().map(|(text, _)| text.as_str()));
-    for (source, _) in &parts.sources {
-        text += &format!(" {source}");
-    }
-    for file in &parts.inline {
-        text += &format!(" <<{}", file.name);
-    }
-    format!("{text} {} # buildkit", parts.dest)
-}
-
-fn destination(
-    planner: &Planner<'_>,
-    state: &State,
-    parts: &Expanded,
-    line: &Transfer,
-) -> Result<String, Error> {
-    let dest = &parts.dest;
+fn destination(planner: &Planner<'_>, state: &State, dest: &str, line: &Transfer) -> Result<String, Error> {
     let is_dir = dest.is_empty() || dest == "." || dest.ends_with('/') || dest.ends_with("/.");
-    if !is_dir && !planner.recipe.is_application && parts.sources.len() + parts.inline.len() > 1 {
+    if !is_dir && !planner.recipe.is_application && line.sources.len() + line.inline.len() > 1 {
         let message = "several sources, and a destination that may be a file";
         let expected = format!("{dest}/ for a directory");
-        return Err(planner.recipe.error(line.dest.span(), message, expected));
+        return planner.refuse(line.dest.span(), message, expected);
     }
     let path = join(state.cwd(), dest);
     Ok(if is_dir && path != "/" { path + "/" } else { path })
@@ -241,40 +198,36 @@ fn fetch(
     state: &State,
     line: &Add,
     (source, word): (&str, &Word),
-    parts: &Expanded,
-    dest: String,
+    copy: Copy,
 ) -> Result<Fetch, Error> {
-    let recipe = planner.recipe;
-    let error = |span, message: &str, expected: &str| Err(recipe.error(span, message, expected));
     let Some(checksum) = &line.checksum else {
         let message = "a file from the network without a checksum";
-        return error(word.span(), message, "ADD --checksum=sha256:… URL DEST");
+        return planner.refuse(word.span(), message, "ADD --checksum=sha256:… URL DEST");
     };
-    if parts.sources.len() + parts.inline.len() != 1 {
-        return error(word.span(), "a checksum and several sources", "one ADD for each");
+    if copy.sources.len() + copy.inline.len() != 1 {
+        return planner.refuse(word.span(), "a checksum and several sources", "one ADD for each");
     }
-    if !parts.exclude.is_empty() {
-        return error(line.transfer.exclude[0].span(), "--exclude for a single file", "no flag");
+    if !copy.exclude.is_empty() {
+        return planner.refuse(line.transfer.exclude[0].span(), "--exclude for a single file", "no flag");
     }
     let text = planner.word(state, checksum)?;
     let Ok(digest) = Digest::from_str(&text) else {
         let expected = "sha256: and 64 digits 0-9 a-f";
-        return error(checksum.span(), &format!("{text:?} is not a checksum"), expected);
+        return planner.refuse(checksum.span(), format!("{text:?} is not a checksum"), expected);
     };
-    let url = SourceUrl::from_str(source)
-        .map_err(|expected| recipe.error(word.span(), format!("{source:?} is not a URL"), expected))?;
+    let url = planner.read(word, source, "is not a URL", SourceUrl::from_str)?;
     let file_name = url.file_name();
     if file_name == ".." {
-        return error(word.span(), "an address without a file name", "https://HOST/PATH/FILE");
+        return planner.refuse(word.span(), "an address without a file name", "https://HOST/PATH/FILE");
     }
     Ok(Fetch {
         source: url,
         checksum: digest,
         file_name,
-        dest,
-        chown: parts.chown.as_ref().map(|(_, account)| account.clone()),
-        chmod: parts.chmod.as_ref().map(|(_, mode)| mode.clone()),
-        link: line.transfer.link,
+        dest: copy.dest,
+        chown: copy.chown,
+        chmod: copy.chmod,
+        link: copy.link,
         unpack: line.unpack.unwrap_or(false),
     })
 }
@@ -293,7 +246,7 @@ fn refuse_git(planner: &Planner<'_>, source: &str, word: &Word) -> Result<(), Er
     }
     let message = "a Git repository as source is not supported";
     let expected = "an archive, by ADD --checksum=sha256:… URL";
-    Err(planner.recipe.error(word.span(), message, expected))
+    planner.refuse(word.span(), message, expected)
 }
 
 impl FromStr for SourceUrl {

@@ -7,7 +7,7 @@ use super::files;
 use crate::containerfile::{Command, Error, Instruction, Mount, Run as RunLine, Word, mount_kind};
 use crate::path;
 use crate::plan::state::State;
-use crate::plan::{Account, CopyFrom, InlineFile, MountKind, Op, Run, RunMount, Sharing};
+use crate::plan::{Account, CopyFrom, InlineFile, MountKind, Op, Run, RunMount};
 
 /// The shell unless `SHELL` names another.
 const SHELL: [&str; 2] = ["/bin/sh", "-c"];
@@ -21,7 +21,7 @@ pub(super) fn run(
     stage: usize,
     instruction: &Instruction,
     line: &RunLine,
-) -> Result<(Op, String), Error> {
+) -> Result<super::Effect, Error> {
     let (argv, files) = command(state, line);
     let user = Account::for_process(&state.config.user).map_err(|expected| {
         let message = format!("USER {} is not a user", state.config.user);
@@ -48,7 +48,7 @@ pub(super) fn run(
         wants_network: line.wants_network,
     };
     let history = history(state, &run.argv);
-    Ok((Op::Run(run), history))
+    Ok((Some(Op::Run(run)), history))
 }
 
 /// The command line with the shell in front, and the files it needs.
@@ -57,12 +57,10 @@ fn command(state: &State, line: &RunLine) -> (Vec<String>, Vec<InlineFile>) {
         Command::Exec(argv) => return (argv.clone(), Vec::new()),
         Command::Shell(text) => text,
     };
-    let [only] = line.heredocs.as_slice() else {
+    // If the line is `<<EOF` and nothing else, the body itself is the script.
+    let ([only], true) = (line.heredocs.as_slice(), crate::containerfile::is_mark(text)) else {
         return (with_shell(state, &with_bodies(text, line)), Vec::new());
     };
-    if !is_only_a_mark(text) {
-        return (with_shell(state, &with_bodies(text, line)), Vec::new());
-    }
     let body = only.text().text;
     if body.starts_with("#!") {
         let path = format!("{PIPES}/{}", only.name);
@@ -70,11 +68,6 @@ fn command(state: &State, line: &RunLine) -> (Vec<String>, Vec<InlineFile>) {
         return (with_shell(state, &path), vec![file]);
     }
     (with_shell(state, &body), Vec::new())
-}
-
-/// The line is `<<EOF` and nothing else: the body itself is the script.
-fn is_only_a_mark(text: &str) -> bool {
-    crate::containerfile::is_mark(text)
 }
 
 /// The line as the shell reads it, with all bodies behind it.
@@ -116,7 +109,8 @@ struct Fields {
     target: String,
     read_only: Option<bool>,
     id: String,
-    sharing: Option<Sharing>,
+    /// Packages never share a cache, so only its presence matters.
+    sharing: bool,
     size: Option<u64>,
     mode: Option<u32>,
     uid: Option<u32>,
@@ -136,7 +130,7 @@ fn mount(planner: &Planner<'_>, state: &State, stage: usize, line: &Mount) -> Re
             .read(key, value.as_deref())
             .map_err(|(message, expected)| planner.recipe.error(span, message, expected))?;
     }
-    let error = |message: &str, expected: &str| Err(planner.recipe.error(line.span, message, expected));
+    let error = |message: &str, expected: &str| planner.refuse(line.span, message, expected);
     if fields.target.is_empty() {
         return error("a mount without a target", "target=/PATH");
     }
@@ -144,12 +138,10 @@ fn mount(planner: &Planner<'_>, state: &State, stage: usize, line: &Mount) -> Re
     if target == "/" {
         return error("a mount over /", "a directory below it");
     }
-    let is_cache = fields.is("cache");
-    if !is_cache {
-        let only_cache = [fields.mode.is_some(), fields.uid.is_some(), fields.gid.is_some()];
-        if fields.sharing.is_some() || !fields.id.is_empty() || only_cache.contains(&true) {
-            return error("id, sharing, mode, uid and gid are for caches", "type=cache");
-        }
+    let is_for_cache =
+        fields.sharing || !fields.id.is_empty() || fields.mode.or(fields.uid).or(fields.gid).is_some();
+    if is_for_cache && !fields.is("cache") {
+        return error("id, sharing, mode, uid and gid are for caches", "type=cache");
     }
     let from = match &fields.from {
         Some(from) if !fields.is("tmpfs") => {
@@ -186,14 +178,10 @@ impl Fields {
                 self.size = Some(bytes(text).ok_or(wrong("a number of bytes, such as 64m or 1g"))?);
             }
             "size" => return Err(("only a tmpfs has a size".to_owned(), "type=tmpfs before it")),
-            "sharing" => {
-                self.sharing = Some(match text.to_ascii_lowercase().as_str() {
-                    "shared" => Sharing::Shared,
-                    "private" => Sharing::Private,
-                    "locked" => Sharing::Locked,
-                    _ => return Err(wrong("shared, private or locked")),
-                });
+            "sharing" if matches!(&*text.to_ascii_lowercase(), "shared" | "private" | "locked") => {
+                self.sharing = true
             }
+            "sharing" => return Err(wrong("shared, private or locked")),
             "mode" => {
                 let mode = number(8).filter(|mode| *mode <= 0o7777);
                 self.mode = Some(mode.ok_or(wrong("an octal number up to 7777"))?);
@@ -214,7 +202,6 @@ impl Fields {
                 id: if self.id.is_empty() { path::clean(&self.target) } else { self.id },
                 from,
                 source,
-                sharing: self.sharing.unwrap_or_default(),
                 mode: self.mode.unwrap_or(0o755),
                 uid: self.uid.unwrap_or(0),
                 gid: self.gid.unwrap_or(0),
@@ -238,15 +225,7 @@ fn bytes(text: &str) -> Option<u64> {
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let unit = text[end..].trim_start_matches(' ').to_ascii_lowercase();
     let unit = unit.strip_suffix("ib").or(unit.strip_suffix('b')).unwrap_or(&unit);
-    let shift = match unit {
-        "" => 0,
-        "k" => 10,
-        "m" => 20,
-        "g" => 30,
-        "t" => 40,
-        "p" => 50,
-        _ => return None,
-    };
+    let shift = 10 * ["", "k", "m", "g", "t", "p"].iter().position(|known| *known == unit)?;
     let number: f64 = text[..end].parse().ok()?;
     let size = number * (1u64 << shift) as f64;
     (size >= 1.0 && size < (1u64 << 53) as f64).then_some(size as u64)

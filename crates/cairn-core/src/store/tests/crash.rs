@@ -33,7 +33,7 @@ fn what_is_whole_after_a_crash_of_the_machine_is_kept() {
         assert!(!store.has_tree(&torn), "a torn tree must not be used");
         assert!(!store.has_blob(&torn_blob), "a torn blob counts as none");
         assert_eq!(store.get_step(&whole).expect("readable"), Some(b"value".to_vec()));
-        assert_eq!(store.verify().expect("readable"), []);
+        assert_eq!(store.examine().expect("readable").problems, []);
     }
     put_tree(&home.open(), &torn, "text");
     assert!(home.open().has_tree(&torn), "it can be made again");

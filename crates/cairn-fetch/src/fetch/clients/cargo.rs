@@ -6,21 +6,21 @@
 
 use super::{AttemptError, ask};
 use cairn_core::digest::{self, Digest};
+use cairn_core::disk::entries;
 use cairn_core::json::Value;
 use cairn_core::plan::{Entry, Registry};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use std::{env, fs, io};
+use std::{env, fs};
 
 /// How Cargo.lock identifies the default registry, whichever mirror serves it.
 pub const DEFAULT_SOURCE: &str = "registry+https://github.com/rust-lang/crates.io-index";
 
 /// A crate in cargo's cache. Several registries may have one of that name.
 pub fn cached(file: &str, checksum: Option<&Digest>) -> Option<PathBuf> {
-    let hash = |file: &PathBuf| Some(digest::copy(fs::File::open(file).ok()?, io::sink()).ok()?.0);
     registries("cache")
         .map(|registry| registry.join(file))
-        .find(|file| file.is_file() && checksum.is_none_or(|sum| hash(file) == Some(*sum)))
+        .find(|file| file.is_file() && checksum.is_none_or(|sum| digest::file(file).ok() == Some(*sum)))
 }
 
 /// Has cargo download a crate into its cache. `scratch` is a directory to create and remove.
@@ -123,6 +123,5 @@ pub fn home() -> Option<PathBuf> {
 }
 
 fn registries(kind: &str) -> impl Iterator<Item = PathBuf> + use<> {
-    let entries = home().and_then(|home| fs::read_dir(home.join("registry").join(kind)).ok());
-    entries.into_iter().flatten().flatten().map(|entry| entry.path())
+    home().map(|home| entries(home.join("registry").join(kind))).unwrap_or_default().into_iter()
 }
