@@ -15,7 +15,7 @@ use cairn_build::drivers::normal::Builder;
 use cairn_build::pinned;
 use cairn_client::indexes::{self, places, registry};
 use cairn_client::publishers::{Download, Publishers};
-use cairn_core::digest::{self, Digest};
+use cairn_core::digest::{self, Digest, Hashing};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::image::{self, Image, Layer, MAX_DOCUMENT, MAX_LAYERS};
 use cairn_core::index::{Descriptor, Index};
@@ -197,7 +197,7 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
     }
     // Another application's image has dates, and must be the same base whichever way it arrives.
     let is_application = image::read(manifest, &document).is_ok() && has_date(manifest);
-    let (mut builder, mut layers) = (Builder::new(store)?, Vec::new());
+    let (mut builder, mut layers, mut stripped) = (Builder::new(store)?, Vec::new(), Vec::new());
     for (part, diff_id) in parts.layers.iter().zip(diff_ids) {
         let mut file = open(part)?;
         if part.digest != diff_id {
@@ -210,7 +210,7 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
         layers.push(if is_application {
             store.blob_writer()?.fill(file, None)?
         } else {
-            canonical(from, &mut builder, file)?
+            canonical(store, &mut builder, file, &mut stripped)?
         });
     }
     // An image that is canonical already keeps its digest. Any other is stored converted, and found by its pin.
@@ -218,7 +218,7 @@ fn import(from: &Publishers<'_>, pin: Digest, manifest: &[u8], parts: &Parts, bl
         store.put_blob(&document)?;
         return Ok(pinned::record(store, &pin, from.platform, &store.put_blob(manifest)?)?);
     }
-    Ok(pinned::save(store, &pin, from.platform, &config, &layers)?)
+    Ok(pinned::save(store, &pin, from.platform, &config, &layers, &stripped)?)
 }
 
 fn has_date(manifest: &[u8]) -> bool {
@@ -242,20 +242,29 @@ fn checked_copy(store: &Store, source: impl Read, expected: Digest, limit: u64) 
     Ok(copy)
 }
 
-fn canonical(from: &Publishers<'_>, builder: &mut Builder<'_>, mut tar: File) -> Attempt<Layer> {
+/// Adds the contents of files that lose their capabilities to `stripped`.
+fn canonical(
+    store: &Store,
+    builder: &mut Builder<'_>,
+    mut tar: File,
+    stripped: &mut Vec<Digest>,
+) -> Attempt<Layer> {
     let mut strict = Reader::new(BufReader::new(&tar), Strictness::Canonical);
     let mut entries = std::iter::from_fn(|| strict.next_entry().transpose()).enumerate();
     let is_canonical = entries.all(|(number, entry)| entry.is_ok() && number < Builder::MAX_FILES);
     tar.rewind()?;
     if is_canonical {
-        return Ok(from.store.blob_writer()?.fill(tar, None)?);
+        return Ok(store.blob_writer()?.fill(tar, None)?);
     }
     let mut reader = Reader::foreign(BufReader::new(tar));
     while let Some(entry) = reader.next_entry()? {
-        builder.add_through_links(entry, &mut reader)?;
-    }
-    if reader.had_capabilities() {
-        from.report.warn("this image has file capabilities, which images built on it will lack");
+        if reader.had_capabilities() && entry.size() > 0 {
+            let mut data = Hashing::new(&mut reader);
+            builder.add_through_links(entry, &mut data)?;
+            stripped.push(data.hasher.finish().0);
+        } else {
+            builder.add_through_links(entry, &mut reader)?;
+        }
     }
     Ok(builder.finish_layer()?)
 }

@@ -8,6 +8,7 @@
 
 #![forbid(unsafe_code)]
 
+pub mod capabilities;
 pub mod context;
 pub mod date;
 pub mod images;

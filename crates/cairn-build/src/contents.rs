@@ -1,5 +1,6 @@
 //! The files of an image as a container sees them, read straight from its layers.
 
+use cairn_core::digest::Digest;
 use std::io::{self, Read};
 
 use cairn_core::image::Image;
@@ -56,6 +57,11 @@ impl<'a> Contents<'a> {
     /// The content of one of the entries.
     pub fn open(&self, entry: &Entry) -> io::Result<impl Read + use<>> {
         self.files[&entry.path].open(&self.store.blobs())
+    }
+
+    /// The digest of that content.
+    pub fn digest(&self, entry: &Entry) -> Digest {
+        self.files[&entry.path].digest
     }
 
     /// What a path leads to, with links followed inside the image.

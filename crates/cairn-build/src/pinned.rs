@@ -18,9 +18,19 @@ pub fn key(pin: &Digest, platform: Platform) -> Digest {
 
 /// The image that a pin stands for, if the store has all of it.
 pub fn find(store: &Store, pin: &Digest, platform: Platform) -> Option<Image> {
-    let recorded = store.get_parsed(&key(pin, platform)).unwrap_or_default();
-    let image = layout::image(store, &recorded.unwrap_or(*pin)).ok()?;
+    let image = layout::image(store, recorded(store, pin, platform).first().unwrap_or(pin)).ok()?;
     image.layers.iter().all(|layer| store.has_blob(&layer.digest)).then_some(image)
+}
+
+/// The contents of the files that lost their capabilities when the pinned image was made canonical.
+pub fn stripped(store: &Store, pin: &Digest, platform: Platform) -> Vec<Digest> {
+    recorded(store, pin, platform).into_iter().skip(1).collect()
+}
+
+/// The lines of a record: the manifest, and then what was [stripped].
+fn recorded(store: &Store, pin: &Digest, platform: Platform) -> Vec<Digest> {
+    let text: String = store.get_parsed(&key(pin, platform)).ok().flatten().unwrap_or_default();
+    text.lines().flat_map(str::parse).collect()
 }
 
 /// Records that a pin stands for the image with this manifest.
@@ -35,8 +45,11 @@ pub fn save(
     platform: Platform,
     config: &Config,
     layers: &[Layer],
+    stripped: &[Digest],
 ) -> Result<(), Error> {
     let assembled = image::assemble(config, layers);
     store.put_blob(&assembled.config_bytes)?;
-    record(store, pin, platform, &store.put_blob(&assembled.manifest_bytes)?)
+    let manifest = store.put_blob(&assembled.manifest_bytes)?;
+    let lines: Vec<_> = [manifest].iter().chain(stripped).map(Digest::to_string).collect();
+    store.put_text(&key(pin, platform), lines.join("\n"))
 }

@@ -23,6 +23,8 @@ pub struct Settings {
     pub target: Option<String>,
     /// The date that `build --update` has recorded, in seconds since 1970.
     pub date: Option<u32>,
+    /// Whether programs from pinned images may lose their file capabilities.
+    pub drop_capabilities: bool,
     pub args: BTreeMap<String, String>,
     /// The lock file behind each name.
     pub locks: BTreeMap<String, String>,
@@ -152,6 +154,9 @@ impl Settings {
                 let seconds = value.as_integer().and_then(|seconds| seconds.try_into().ok());
                 self.date = Some(seconds.ok_or("expected the seconds since 1970")?)
             }
+            "drop-capabilities" => {
+                self.drop_capabilities = value.as_bool().ok_or("expected true or false")?
+            }
             "args" => self.args = table()?,
             "locks" => self.locks = table()?,
             "unvouched" => {
@@ -167,7 +172,11 @@ impl Settings {
                 }
             }
             // A misspelled [publishers] must not leave every pin unjudged.
-            _ => return Err("expected one of name, file, target, date, args, locks, publishers, unvouched"),
+            _ => {
+                return Err(
+                    "expected one of name, file, target, date, drop-capabilities, args, locks, publishers, unvouched",
+                );
+            }
         }
         Ok(())
     }

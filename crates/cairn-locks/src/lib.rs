@@ -147,6 +147,6 @@ fn make(lock: &LockFile<'_>, downloader: Downloader<'_>, platform: Platform) -> 
     if !mount.warnings.is_empty() {
         config.labels.insert(WARNINGS.to_owned(), redact(&mount.warnings.join("\n")));
     }
-    pinned::save(store, &lock.pin(platform), platform, &config, &[mount.layer.finish_layer()?])?;
+    pinned::save(store, &lock.pin(platform), platform, &config, &[mount.layer.finish_layer()?], &[])?;
     Ok(config)
 }

@@ -2,7 +2,7 @@
 
 use crate::Workspace;
 use cairn_app::context::{self, Outputs};
-use cairn_app::{load, private};
+use cairn_app::{capabilities, load, private};
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
 use cairn_core::tree::{FileKind, Name, Package};
@@ -24,7 +24,13 @@ impl Workspace {
         let directories: Vec<&Path> = places.filter(|place| place.is_dir()).collect();
         let package = &self.tree()?.packages[&application.name];
         let arguments: Vec<_> = application.overrides.args().collect();
-        private::check(self.store()?, package, &directories, self.secrets()?, &arguments, image)
+        private::check(self.store()?, package, &directories, self.secrets()?, &arguments, image)?;
+        // A recorded image may be signed, so it must still build.
+        let is_recorded = self.digests()?.get(&application.name).is_some_and(|line| line.image == *image);
+        if is_recorded || self.settings()?.drop_capabilities {
+            return Ok(());
+        }
+        capabilities::check(self.store()?, package, image)
     }
 
     pub(crate) fn outputs(&self) -> Option<Outputs<'_>> {

@@ -17,7 +17,7 @@ from world import CHECKOUT
 OCI = "application/vnd.oci.image"
 
 
-def layer(*entries: str) -> bytes:
+def layer(*entries: str, attribute: str = "user.note") -> bytes:
     """Each entry is NAME=TEXT, NAME>TARGET for a symbolic link, or NAME<TARGET for a hard one."""
     out = io.BytesIO()
     with tarfile.open(fileobj=out, mode="w") as archive:
@@ -25,7 +25,7 @@ def layer(*entries: str) -> bytes:
             info = tarfile.TarInfo(name)
             info.mtime, info.pax_headers = (
                 1_700_000_000,
-                {"SCHILY.xattr.user.note": "x"},
+                {f"SCHILY.xattr.{attribute}": "x"},
             )
             info.type = {
                 "=": tarfile.REGTYPE,
@@ -202,6 +202,23 @@ class Images(ApplicationTest):
         self.environment["CAIRN_IMAGES"] = "layout"
         out = self.files()
         self.assertEqual((sorted(os.listdir(out)), (out / "a").read_text()), (["a", "b"], "text"))
+
+    def test_a_program_loses_its_capabilities_only_with_consent(self) -> None:
+        image = self.image(layer("ping=1", attribute="security.capability"), layer("plain=2"))
+        self.environment["CAIRN_IMAGES"] = "layout"
+        base = f"FROM localhost/a/b@{image['digest']} AS base\n"
+        self.write("Dockerfile", f"{base}FROM scratch\nCOPY --from=base /plain /\n")
+        self.digest()
+        self.cairn("gc")
+        self.write("Dockerfile", f"{base}FROM scratch\nCOPY --from=base /ping /renamed\n")
+        self.assertIn("/renamed has them", self.cairn("build", "--offline", ".", status=1))
+        self.write("Dockerfile", base)
+        self.assertIn("drop-capabilities = true", self.cairn("build", "--update", ".", status=1))
+
+        self.write("cairn.toml", "drop-capabilities = true\n")
+        recorded = self.digest("--update")
+        self.write("cairn.toml", self.read("cairn.toml").replace("drop-capabilities = true\n", ""))
+        self.assertEqual(self.digest(), recorded)
 
     def test_a_layout_with_other_builders_oddities_can_be_a_build_context(self) -> None:
         lower = layer("a/x=1", "a/y=2", "usr/lib/z=3")

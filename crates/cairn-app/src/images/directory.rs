@@ -24,7 +24,7 @@ pub fn import_directory(store: &Store, platform: Platform, dir: &Path, cache: &S
         let layer = pack(store, dir, cache)?;
         // The pin comes from the bytes that were packed, so a file that changes meanwhile cannot falsify it.
         let pin = Key::of("directory as a context 1", &layer.digest);
-        pinned::save(store, &pin, platform, &Config::scratch(platform.architecture()), &[layer])?;
+        pinned::save(store, &pin, platform, &Config::scratch(platform.architecture()), &[layer], &[])?;
         Ok(pin)
     };
     import()

@@ -65,7 +65,7 @@ pub struct Reader<R: Read> {
     done: bool,
     /// It is another builder's layer: extended attributes are skipped, and whiteouts have more forms.
     is_foreign: bool,
-    /// Some entry had file capabilities.
+    /// The current entry had file capabilities.
     had_capabilities: bool,
 }
 
@@ -106,7 +106,7 @@ impl<R: Read> Reader<R> {
         Reader { is_foreign: true, ..Reader::new(source, Strictness::Archive) }
     }
 
-    /// Whether file capabilities were among the skipped attributes.
+    /// Whether file capabilities were among the skipped attributes of the current entry.
     pub fn had_capabilities(&self) -> bool {
         self.had_capabilities
     }
@@ -210,7 +210,7 @@ impl<R: Read> Reader<R> {
         let long = records.get("GNU.sparse.name").or_else(|| records.get("path"));
         let mut name = long.cloned().unwrap_or_else(|| self.name(block));
         let mut kind = self.kind(block, records)?;
-        self.had_capabilities |= records.contains_key("SCHILY.xattr.security.capability");
+        self.had_capabilities = records.contains_key("SCHILY.xattr.security.capability");
         if self.accept == Strictness::Archive {
             // Before there was a type for directories, a slash said it.
             if block[156] == 0 && name.last() == Some(&b'/') {
