@@ -23,9 +23,9 @@
 //! any moment leaves nothing half done outside `tmp/`, and the next one clears that. Blobs and sources are re-hashed
 //! when they are opened, records carry a checksum: a flipped byte is found before it
 //! is used. Trees cannot be checked that cheaply: they are compared with their sums by
-//! [`Store::verify`], and once when they are needed after a crash of the machine or in a copy of the store.
+//! [`Store::examine`], and once when they are needed after a crash of the machine or in a copy of the store.
 //!
-//! Several processes may use one store at once. [`Store::gc`] waits for all of them; a [`Removal`] spares
+//! Several processes may use one store at once. [`Store::collect`] waits for all of them; a [`Removal`] spares
 //! the trees that they have claimed.
 
 mod blob;

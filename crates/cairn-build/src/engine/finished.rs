@@ -60,7 +60,7 @@ impl Engine {
     }
 
     /// What the store must keep for the packages of the tree as they are now: for
-    /// [`Store::gc`]. A package that is not finished keeps its sources and the steps
+    /// [`Store::collect`]. A package that is not finished keeps its sources and the steps
     /// that are done, a finished one its image.
     pub fn roots(&self) -> Result<Vec<Digest>, Error> {
         let order = graph::order(&self.tree, &graph::sound(&self.tree))?;
