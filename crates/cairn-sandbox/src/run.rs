@@ -3,8 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{self, Write};
-use std::net::IpAddr;
-use std::net::SocketAddr;
+use std::net::{IpAddr, SocketAddr};
 use std::os::fd::{AsFd, AsRawFd, BorrowedFd, OwnedFd};
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -297,11 +296,13 @@ fn status_of(raw: i32) -> Option<Status> {
 
 /// A `struct sockaddr` as text.
 fn address(bytes: &[u8]) -> String {
-    let (ip, port): (IpAddr, _) = match bytes.first_chunk::<24>() {
-        Some(&[family, _, high, low, a, b, c, d, ..]) if i32::from(family) == libc::AF_INET => {
+    let (ip, port): (IpAddr, _) = match (bytes, bytes.first_chunk::<24>()) {
+        (&[family, _, high, low, a, b, c, d, ..], _) if i32::from(family) == libc::AF_INET => {
             ([a, b, c, d].into(), [high, low])
         }
-        Some(&[family, _, high, low, _, _, _, _, ref ip @ ..]) if i32::from(family) == libc::AF_INET6 => {
+        (_, Some(&[family, _, high, low, _, _, _, _, ref ip @ ..]))
+            if i32::from(family) == libc::AF_INET6 =>
+        {
             ((*ip).into(), [high, low])
         }
         _ => return "an unknown address".to_owned(),

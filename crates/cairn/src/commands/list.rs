@@ -32,8 +32,9 @@ pub fn run(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         let sizes = workspace.sizes(&engine);
         for (name, about) in found {
             let (record, image) = (finished.get(name).map(|built| &built.record), engine.recorded(name));
-            let witnesses =
-                record.filter(|record| image == Some(record.image)).map(|record| cairn_build::reproduced::reproduced(&engine.store, record));
+            let witnesses = record
+                .filter(|record| image == Some(record.image))
+                .map(|record| cairn_build::reproduced::reproduced(&engine.store, record));
             let sizes = sizes.get(name).map(|&Sizes { steps, image, sources, memory }| {
                 // sizes.tsv can have any number, and cairn's JSON has only signed ones.
                 let [steps, image, sources, memory] =

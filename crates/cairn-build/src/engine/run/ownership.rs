@@ -174,7 +174,10 @@ mod tests {
                 let disk = root.join(path);
                 owner::read_attribute(&disk, &fs::symlink_metadata(&disk)?)
             };
-            assert_eq!((owner("d/e")?, owner("d/f")?, owner("g")?), (Some((5, 7)), Some((5, 7)), Some((5, 6))));
+            assert_eq!(
+                (owner("d/e")?, owner("d/f")?, owner("g")?),
+                (Some((5, 7)), Some((5, 7)), Some((5, 6)))
+            );
             assert_eq!(links, LinkOwners::from([(b"d/l".to_vec(), (5, 7))]));
             Ok(())
         };
