@@ -100,10 +100,9 @@ impl Settings {
 
     pub fn set_publisher(&mut self, address: &str, root: Option<Digest>) -> Result<()> {
         if self.publishers.get(address) == Some(&root) {
-            Ok(())
-        } else {
-            self.set("publishers", address, &fingerprint(root))
+            return Ok(());
         }
+        self.set("publishers", address, &fingerprint(root))
     }
 
     pub fn allow_unvouched(&mut self, name: &str, image: Digest) -> Result<()> {

@@ -182,8 +182,8 @@ fn how(said: &Reproduction) -> String {
 
 /// The packages that a gate has heard of.
 pub fn known_packages(gate: &Gate) -> BTreeSet<Name> {
-    let signed = gate.judge().map(|judge| judge.trust.signed_packages()).unwrap_or_default();
-    signed.into_iter().chain(gate.recorded().keys().cloned()).collect()
+    let signed = gate.judge().into_iter().flat_map(|judge| judge.trust.definitions.keys());
+    signed.map(|(_, name)| name).chain(gate.recorded().keys()).cloned().collect()
 }
 
 /// The package that a name with a host ends in. `a/b-c` can be read in two ways, and a known package wins.

@@ -40,8 +40,7 @@ use cairn_format::name::Name;
 use cairn_rules::Fault;
 use cairn_rules::ledger::Ledger;
 use cairn_rules::people::{Key, Person};
-use cairn_rules::quorum::Signed;
-use cairn_rules::roots::{Signers, Unaccepted};
+use cairn_rules::roots::Unaccepted;
 use std::ops::Deref;
 use std::sync::Arc;
 
@@ -127,13 +126,6 @@ impl Deref for Trust {
     }
 }
 
-/// The keys whose signature over exactly this root document is good.
-pub fn root_signers(found: &FoundSignatures, root: &Root, keyring: &Keyring) -> Signers {
-    let over_this = |s: &&Signed| matches!(&s.statement, Statement::Root(signed) if signed == root);
-    let keys = found.signed.iter().filter(over_this).map(|s| &s.fingerprint);
-    keys.map(|key| (key.clone(), keyring.secret(key).to_vec())).collect()
-}
-
 /// `signatures/GROUP-NAME/DEFINITION`.
 pub fn signature_directory(name: &Name, definition: &Digest) -> String {
     format!("signatures/{}/{}", name.flat(), definition.hex())
@@ -152,6 +144,12 @@ pub fn root_file(version: i64) -> String {
 /// `trust/root/N/files/HEX`, which keeps root N usable while a change to `trust/` waits for signatures.
 pub fn copy_of_file(version: i64, file: &Digest) -> String {
     format!("{}/files/{}", root_directory(version), file.hex())
+}
+
+/// The roots that can be read, ascending, whoever signed them.
+pub fn readable_roots(evidence: &Evidence) -> Result<Vec<KnownRoot>> {
+    let known = |version| Some(KnownRoot { version, digest: read_root(evidence, version).ok()?.1 });
+    Ok(root_versions(evidence)?.into_iter().filter_map(known).collect())
 }
 
 /// The versions of `trust/root`, ascending.
@@ -179,15 +177,15 @@ fn refuse_conflict(path: &str, bytes: &[u8]) -> Result<()> {
     Ok(())
 }
 
-impl From<&DirectoryError> for Failure {
-    fn from(error: &DirectoryError) -> Failure {
-        let failure = Failure::new(Kind::Untrusted, "the policy in trust/ is not in force").because(error);
+impl From<DirectoryError> for Failure {
+    fn from(error: DirectoryError) -> Failure {
+        let failure = Failure::new(Kind::Untrusted, "the policy in trust/ is not in force").because(&error);
         match error {
             DirectoryError::NoRoot => Failure::new(
                 Kind::Untrusted,
                 "this tree has no signers yet, so none of its images can be verified",
             )
-            .because(error)
+            .because(&error)
             .suggest("policy setup YOUR-NAME")
             .hint("what that does: docs/guides/team.md, \"The first ceremony\""),
             DirectoryError::Files { path, .. } => failure

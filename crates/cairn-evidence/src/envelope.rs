@@ -25,7 +25,7 @@ use cairn_format::digest::Digest;
 use cairn_rules::people::{KeyKind, People};
 use cairn_rules::policy::Algorithms;
 use cairn_rules::quorum::Signed;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The longest signature file in bytes: a snapshot and its signature.
 pub const MAX_FILE: usize = MAX_SNAPSHOT_BYTES + 16 * 1024;
@@ -51,6 +51,27 @@ pub enum EnvelopeError {
     Statement(#[from] cairn_rules::Fault),
 }
 
+type Result<T, E = EnvelopeError> = std::result::Result<T, E>;
+
+fn shape(problem: impl ToString) -> EnvelopeError {
+    EnvelopeError::Shape(problem.to_string())
+}
+
+/// Refuses a key whose algorithm is not `listed`, or an RSA key with too few `bits`.
+fn check_key(
+    family: &str,
+    name: &str,
+    bits: Option<usize>,
+    listed: &BTreeSet<String>,
+    minimum: u32,
+) -> Result<()> {
+    if listed.contains(name) && bits.is_none_or(|bits| bits >= minimum as usize) {
+        return Ok(());
+    }
+    let bits = bits.map_or(String::new(), |bits| format!(" with {bits} bits"));
+    Err(EnvelopeError::Algorithm(format!("an {family} {name} key{bits}")))
+}
+
 /// What a signature file claims, without checking who signed it.
 pub fn peek(bytes: &[u8]) -> Option<Statement> {
     match bytes.first()? {
@@ -60,8 +81,10 @@ pub fn peek(bytes: &[u8]) -> Option<Statement> {
 }
 
 /// Everybody's public keys, ready for use, by fingerprint.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Keyring {
+    /// What its keys and their signatures may be made of.
+    pub algorithms: Algorithms,
     openpgp: BTreeMap<String, openpgp::Certificate>,
     ssh: BTreeMap<String, ssh_key::PublicKey>,
     /// The public number that a key's secret half belongs to. A fingerprint also covers
@@ -70,6 +93,10 @@ pub struct Keyring {
 }
 
 impl Keyring {
+    pub fn new(algorithms: Algorithms) -> Keyring {
+        Keyring { algorithms, openpgp: BTreeMap::new(), ssh: BTreeMap::new(), secrets: BTreeMap::new() }
+    }
+
     /// Reads every key of `people`; `file(person, name)` gives the bytes of a key file.
     /// A key that does not match its fingerprint, is of a kind that the policy does not
     /// allow, or has its secret half in common with another person's is an error: a
@@ -79,13 +106,13 @@ impl Keyring {
         algorithms: &Algorithms,
         mut file: impl FnMut(&str, &str) -> Result<Vec<u8>, E>,
     ) -> Result<Keyring, E> {
-        let mut ring = Keyring::default();
+        let mut ring = Keyring::new(algorithms.clone());
         let mut owners: BTreeMap<Vec<u8>, &str> = BTreeMap::new();
         for person in people.iter() {
             for key in &person.keys {
                 let bytes = file(&person.id, &key.file)?;
                 let stated = key.fingerprint.clone();
-                let found = ring.add(key.kind, &bytes, algorithms)?;
+                let found = ring.add(key.kind, &bytes)?;
                 if found != stated {
                     return Err(EnvelopeError::OtherKey { stated, found }.into());
                 }
@@ -100,21 +127,21 @@ impl Keyring {
     }
 
     /// Adds a public key of either kind, and gives its fingerprint.
-    pub fn add_file(&mut self, bytes: &[u8], algorithms: &Algorithms) -> Result<String, EnvelopeError> {
+    pub fn add_file(&mut self, bytes: &[u8]) -> Result<String> {
         let is_ssh = ["ssh-", "ecdsa-", "sk-"].iter().any(|start| bytes.starts_with(start.as_bytes()));
-        self.add(if is_ssh { KeyKind::Ssh } else { KeyKind::Openpgp }, bytes, algorithms)
+        self.add(if is_ssh { KeyKind::Ssh } else { KeyKind::Openpgp }, bytes)
     }
 
-    fn add(&mut self, kind: KeyKind, bytes: &[u8], algorithms: &Algorithms) -> Result<String, EnvelopeError> {
+    fn add(&mut self, kind: KeyKind, bytes: &[u8]) -> Result<String> {
         let (fingerprint, secret) = match kind {
             KeyKind::Openpgp => {
-                let certificate = openpgp::Certificate::read(bytes, algorithms)?;
-                let (found, secret) = (certificate.fingerprint().to_owned(), certificate.secret());
+                let certificate = openpgp::Certificate::read(bytes, &self.algorithms)?;
+                let (found, secret) = (certificate.fingerprint.clone(), certificate.secret());
                 self.openpgp.insert(found.clone(), certificate);
                 (found, secret)
             }
             KeyKind::Ssh => {
-                let public = ssh::read_key(bytes, algorithms)?;
+                let public = ssh::read_key(bytes, &self.algorithms)?;
                 let (found, secret) = (ssh::fingerprint(&public), ssh::secret(&public));
                 self.ssh.insert(found.clone(), public);
                 (found, secret)
@@ -130,20 +157,20 @@ impl Keyring {
     }
 
     /// Checks a signature, whatever is signed: the key's fingerprint and the signed bytes.
-    pub fn message(&self, bytes: &[u8], algorithms: &Algorithms) -> Result<(String, Vec<u8>), EnvelopeError> {
+    pub fn message(&self, bytes: &[u8]) -> Result<(String, Vec<u8>)> {
         if bytes.len() > MAX_FILE {
             return Err(EnvelopeError::TooLong(bytes.len()));
         }
         if bytes.first() == Some(&b'{') {
-            ssh::open(bytes, &self.ssh, algorithms)
+            ssh::open(bytes, &self.ssh, &self.algorithms)
         } else {
-            openpgp::open(bytes, &self.openpgp, algorithms)
+            openpgp::open(bytes, &self.openpgp, &self.algorithms)
         }
     }
 
     /// Opens a signature file: checks the signature and reads the statement.
-    pub fn open(&self, bytes: &[u8], algorithms: &Algorithms, source: &str) -> Result<Signed, EnvelopeError> {
-        let (fingerprint, payload) = self.message(bytes, algorithms)?;
+    pub fn open(&self, bytes: &[u8], source: &str) -> Result<Signed> {
+        let (fingerprint, payload) = self.message(bytes)?;
         let statement = statement::parse(&payload)?;
         Ok(Signed { fingerprint, statement, digest: Digest::of(&payload), source: source.to_owned() })
     }

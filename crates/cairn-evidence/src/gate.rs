@@ -17,7 +17,7 @@ use crate::directory::Evidence;
 use crate::judge::Judge;
 use crate::pins::Pin;
 use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result};
+use cairn_format::failure::{Failure, Result, doing};
 use cairn_format::name::Name;
 use cairn_format::platform::Platform;
 use cairn_rules::subject::{Packages, Subject};
@@ -162,14 +162,8 @@ impl Gate {
     pub fn known_images(&self) -> Result<BTreeSet<(Name, String, Digest)>> {
         let judge = self.judge()?;
         // A policy that is made of an incomplete list would say nothing against the missing images.
-        if let Some(why) = judge.history().err().map(ToString::to_string).or(judge
-            .ledger
-            .unreadable
-            .clone()
-            .map(|why| why.0))
-        {
-            return Err(Failure::failed("cannot read the signatures").cause(why));
-        }
+        judge.history.as_ref().map_err(doing("read the signatures"))?;
+        judge.ledger.unreadable.as_ref().map_or(Ok(()), Err).map_err(doing("read the signatures"))?;
         let mut all = BTreeSet::new();
         for ((_, name, image), versions) in
             self.verdicts.versions.iter().filter(|(key, _)| key.0 == self.platform)

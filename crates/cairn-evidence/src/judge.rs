@@ -4,7 +4,7 @@ use crate::directory::{DirectoryError, Evidence, KnownRoot, Trust};
 use crate::memory::Memory;
 use crate::upgrade;
 use cairn_rules::judge;
-pub use cairn_rules::judge::entry;
+
 use cairn_rules::roots::SeenSnapshot;
 use std::ops::Deref;
 use std::rc::Rc;

@@ -5,16 +5,16 @@ use crate::bundle::Bundle;
 use crate::directory::{Evidence, WITHDRAWALS, signature_directory};
 use crate::envelope::MAX_FILE;
 use crate::judge::Judge;
-use crate::lock::lock_beside;
+use crate::state_files::{lock_beside, read_if_present};
+use crate::statement::Reproduction;
 use crate::statement::{Snapshot, Statement};
 use cairn_format::atomic::write_whole;
 use cairn_format::failure::{Failure, Result, doing};
 use cairn_rules::freshness::MAX_GAP;
-use cairn_rules::history::listed;
 use cairn_rules::ledger::Ledger;
 use cairn_rules::quorum::Signed;
+use cairn_rules::statement::{Ground, Objection};
 use std::path::PathBuf;
-use std::{fs, io};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Memory(pub PathBuf);
@@ -28,7 +28,7 @@ impl Memory {
     /// Adds files. Forgets only what the roots have revoked, and snapshots that a complete one has superseded.
     fn keep(&self, new: &Bundle, judge: &Judge) -> Result<()> {
         let trust = &judge.trust;
-        let still_counts = |bytes: &[u8]| match trust.keyring.open(bytes, &trust.policy.algorithms, "") {
+        let still_counts = |bytes: &[u8]| match trust.keyring.open(bytes, "") {
             Ok(Signed { statement: Statement::Snapshot(snapshot), .. })
                 if !judge.adds_objections(&snapshot) =>
             {
@@ -50,10 +50,7 @@ impl Memory {
     }
 
     fn read(&self) -> Result<Bundle> {
-        let bytes = match fs::read(&self.0) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Bundle::default()),
-            bytes => bytes.map_err(doing(format!("read {}", self.0.display())))?,
-        };
+        let Some(bytes) = read_if_present(&self.0)? else { return Ok(Bundle::default()) };
         Bundle::parse(&bytes).ok_or_else(|| {
             Failure::failed(format!("{} is damaged", self.0.display()))
                 .cause("it holds the disputes and withdrawals seen here")
@@ -110,8 +107,7 @@ impl Judge {
                 if is_in_set { "signatures".to_owned() } else { signature_directory(name, definition) };
             paths.push(format!("{directory}/{source}"));
         }
-        let drafts = ledger.snapshots.iter().flat_map(|all| all.values()).flatten().flatten();
-        for draft in drafts.filter(|draft| self.adds_objections(&draft.snapshot)) {
+        for draft in ledger.drafts().filter(|draft| self.adds_objections(&draft.snapshot)) {
             for (file, (key, signed)) in &draft.signatures {
                 if ledger.people.owner(key).is_some_and(|(_, key)| key.covers(signed)) {
                     paths.push(format!("snapshots/{}/{file}", draft.snapshot.number));
@@ -132,21 +128,21 @@ impl Judge {
             Statement::Settlement(_) | Statement::Reinstatement(_) => true,
             Statement::Snapshot(snapshot) => self.adds_objections(snapshot),
             Statement::Set(entries) => entries.iter().any(|entry| self.must_be_kept(entry)),
-            Statement::Reproduction(vote) => vote.name.parse().is_ok_and(|name| {
+            Statement::Reproduction(Reproduction { entry: vote, .. }) => {
                 let mut entries =
-                    self.recent.iter().filter_map(|one| listed(&one.snapshot, &name, &vote.platform));
+                    self.recent.iter().filter_map(|one| one.snapshot.listed(&vote.name, &vote.platform));
                 entries.any(|entry| entry.definition == vote.definition && entry.image != vote.image)
-            }),
+            }
             _ => false,
         }
     }
 
     /// The last complete snapshot repeats whatever is still open in those before it.
     fn adds_objections(&self, pending: &Snapshot) -> bool {
-        let (number, known) =
-            self.last_complete().map_or((0, &[][..]), |last| (last.number, &last.objections));
-        (0..=MAX_GAP).contains(&(pending.number - number))
-            && pending.objections.iter().any(|named| !named.is_removal() && !known.contains(named))
+        let last = self.last_complete();
+        let is_new = |named: &Objection| last.is_none_or(|last| !last.objections.contains(named));
+        (0..=MAX_GAP).contains(&(pending.number - last.map_or(0, |last| last.number)))
+            && pending.objections.iter().any(|named| named.ground() != Ground::Removal && is_new(named))
     }
 
     pub(crate) fn remember(&self, new: &Bundle) -> Result<()> {

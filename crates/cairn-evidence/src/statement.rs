@@ -34,7 +34,9 @@ fn in_another_spelling(bytes: &[u8]) -> Result<Statement, Fault> {
     let statement: Statement = document.to().map_err(Fault::new)?;
     // An unknown member could be a condition that the signer relies on, or one that another verifier obeys.
     if read(&statement.to_bytes())? != document {
-        return Err(Fault::new("a member is unknown here, or does not have the form that it must have"));
+        return Err(Fault::new(
+            "a member is unknown here, is not sorted, or does not have the form that it must have",
+        ));
     }
     Ok(statement)
 }

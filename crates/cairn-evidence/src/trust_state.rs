@@ -14,11 +14,11 @@
 
 use crate::directory::{self, Evidence, KnownRoot, Trust};
 use crate::judge::Judge;
-use crate::lock::lock_beside;
 use crate::memory::Memory;
+use crate::state_files::{lock_beside, read_if_present};
 use cairn_format::atomic::write_whole;
 use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result, doing};
+use cairn_format::failure::{Failure, Result};
 use cairn_format::json::{self, Value};
 use cairn_rules::roots::SeenSnapshot;
 use serde::{Deserialize, Serialize};
@@ -27,19 +27,19 @@ use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
 
 /// The newest root and snapshot that were accepted here.
-#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TrustState {
+    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
     pub root: Option<KnownRoot>,
+    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
     pub snapshot: Option<SeenSnapshot>,
 }
 
 /// What the file holds.
 #[derive(Serialize, Deserialize)]
 struct StoredState {
-    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
-    root: Option<KnownRoot>,
-    #[serde(default, deserialize_with = "not_null", skip_serializing_if = "Option::is_none")]
-    snapshot: Option<SeenSnapshot>,
+    #[serde(flatten)]
+    state: TrustState,
     #[serde(skip_serializing_if = "Option::is_none")]
     tree: Option<String>,
 }
@@ -103,9 +103,11 @@ impl StateFile {
             return Err(Failure::failed(format!("another tree has just taken {}", self.file.display()))
                 .hint("run the command again"));
         }
-        let newest = self.read()?.newer(accepted);
-        if newest != read(&self.file)? || self.owner() != self.tree {
-            write_whole(&self.file, newest.json(self.tree).compact().as_bytes())?;
+        let known = self.read()?;
+        let stored =
+            StoredState { state: known.newer(accepted), tree: self.tree.map(|tree| tree.to_string()) };
+        if stored.state != known || self.owner() != self.tree {
+            write_whole(&self.file, Value::of(&stored).compact().as_bytes())?;
         }
         Ok(())
     }
@@ -116,7 +118,7 @@ impl StateFile {
 
     /// Keeps the root, the complete snapshot and the bad news that a judge accepted. It was opened with `known`.
     pub(crate) fn remember(&self, judge: &mut Judge, known: TrustState) -> Result<()> {
-        let snapshot = judge.fresh.as_ref().ok().map(|(_, seen)| *seen).or(known.snapshot);
+        let snapshot = judge.fresh.as_ref().ok().map(|one| one.seen).or(known.snapshot);
         let accepted = TrustState { root: Some(judge.trust.known), snapshot };
         self.update(accepted, known)?;
         judge.memory = Some(self.memory());
@@ -127,27 +129,30 @@ impl StateFile {
     /// the tree afterwards is held to it.
     pub fn require_root(&self, tree: &Path, fingerprint: Digest) -> Result<()> {
         let (evidence, known) = (Evidence::tree(tree), self.read()?);
-        let root = directory::find_root(&evidence, fingerprint).and_then(|given| {
-            // Expiry is left to the command, which may be the one that says how to renew.
-            let trust = Trust::load(&evidence, known.root.or(Some(given)), 0)?;
-            trust.follow(Some(given)).map(|()| trust.known)
-        });
-        self.update(TrustState { root: Some(root.map_err(|error| Failure::from(&error))?), ..known }, known)
+        let given = directory::find_root(&evidence, fingerprint)?;
+        // Expiry is left to the command, which may be the one that says how to renew.
+        let trust = Trust::load(&evidence, known.root.or(Some(given)), 0)?;
+        trust.follow(Some(given))?;
+        self.update(TrustState { root: Some(trust.known), ..known }, known)
     }
 
     /// The trusted files, followed from the root that was known here. The newest root is remembered.
     pub fn load_trust(&self, tree: &Path, now: i64) -> Result<Trust> {
         let known = self.read()?;
-        let trust = Trust::load(&Evidence::tree(tree), known.root, now)
-            .and_then(Trust::with_signatures)
-            .map_err(|e| Failure::from(&e))?;
+        let trust = Trust::load(&Evidence::tree(tree), known.root, now)?.with_signatures()?;
         self.update(TrustState { root: Some(trust.known), ..known }, known)?;
         Ok(trust)
     }
 
     /// A file that cannot be read is an error: forgetting would allow a rollback.
     pub fn read(&self) -> Result<TrustState> {
-        read(&self.file)
+        let Some(bytes) = read_if_present(&self.file)? else { return Ok(TrustState::default()) };
+        let stored: StoredState = json::from_slice(&bytes).map_err(|_| {
+            Failure::failed(format!("{} is damaged", self.file.display()))
+                .cause("it holds the newest root and snapshot seen here")
+                .hint("compare `cairn policy show` with another machine, then delete the file to start over")
+        })?;
+        Ok(stored.state)
     }
 }
 
@@ -158,30 +163,6 @@ impl TrustState {
         let later_set = other.snapshot.filter(|o| self.snapshot.is_none_or(|mine| mine.number < o.number));
         TrustState { root: later_root.or(self.root), snapshot: later_set.or(self.snapshot) }
     }
-
-    fn json(&self, tree: Option<Digest>) -> Value {
-        Value::of(&StoredState {
-            root: self.root,
-            snapshot: self.snapshot,
-            tree: tree.map(|tree| tree.to_string()),
-        })
-    }
-}
-
-/// Nothing, if there is no file.
-fn read(path: &Path) -> Result<TrustState> {
-    let bytes = match fs::read(path) {
-        Ok(bytes) => bytes,
-        Err(e) if e.kind() == std::io::ErrorKind::NotFound => return Ok(TrustState::default()),
-        Err(e) => return Err(doing(format!("read {}", path.display()))(e)),
-    };
-    let damaged = || {
-        Failure::failed(format!("{} is damaged", path.display()))
-            .cause("it holds the newest root and snapshot seen here")
-            .hint("compare `cairn policy show` with another machine, then delete the file to start over")
-    };
-    let StoredState { root, snapshot, .. } = json::from_slice(&bytes).map_err(|_| damaged())?;
-    Ok(TrustState { root, snapshot })
 }
 
 #[cfg(test)]

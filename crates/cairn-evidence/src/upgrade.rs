@@ -7,9 +7,7 @@ use crate::judge::Judge;
 use crate::trust_state::StateFile;
 use cairn_format::digest::Digest;
 use cairn_format::failure::{Result, doing};
-use cairn_format::name::Name;
-use cairn_rules::history::listed;
-use cairn_rules::statement::{Objection, Root, Snapshot};
+use cairn_rules::statement::{Entry, Ground, Objection, Root, Snapshot};
 use cairn_rules::{inputs, judge, people};
 use std::io::ErrorKind;
 use std::path::Path;
@@ -21,16 +19,12 @@ pub(crate) fn withdrawn_by_omission(judge: &judge::Judge, evidence: &Evidence) -
     let steps = judge.releases().zip(judge.releases().skip(1)).chain(pending);
     let mut all = Vec::new();
     for (before, after) in steps.filter(|(before, after)| before.number < after.number) {
-        for entry in &before.entries {
-            let Some(name) =
-                entry.name.parse().ok().filter(|name| drops(evidence, before, after, name, &entry.platform))
-            else {
-                continue;
-            };
+        for entry in before.entries.iter().filter(|entry| drops(evidence, before, after, entry)) {
             let (since, earlier): (Vec<_>, Vec<_>) =
                 judge.releases().chain([before, after]).partition(|one| one.number >= after.number);
             let is_listed = |image| since.iter().flat_map(|one| &one.entries).any(|one| one.image == image);
-            let images = earlier.iter().filter_map(|one| Some(listed(one, &name, &entry.platform)?.image));
+            let images =
+                earlier.iter().filter_map(|one| Some(one.listed(&entry.name, &entry.platform)?.image));
             let why = format!("withdrawn in snapshot {}", after.number);
             all.extend(images.filter(|image| !is_listed(*image)).map(|image| (image, why.clone())));
         }
@@ -38,22 +32,23 @@ pub(crate) fn withdrawn_by_omission(judge: &judge::Judge, evidence: &Evidence) -
     all
 }
 
-/// Whether `after` leaves out a package that `before` lists, other than for a dispute or a new objection. Today's
-/// snapshots explain each such gap with [`Objection::Removal`].
-pub fn drops(evidence: &Evidence, before: &Snapshot, after: &Snapshot, name: &Name, platform: &str) -> bool {
-    let (Some(entry), None) = (listed(before, name, platform), listed(after, name, platform)) else {
-        return false;
-    };
+/// Whether `after` leaves out the package of an entry of `before`, other than for a dispute or a new objection. Today's
+/// snapshots explain each such gap with [`Ground::Removal`].
+pub fn drops(evidence: &Evidence, before: &Snapshot, after: &Snapshot, entry: &Entry) -> bool {
     let is_about_it = |objection: &Objection| {
-        let package = || inputs::package_of(&evidence.text(&objection.definition())?);
-        objection.definition() == entry.definition || package().as_ref() == Some(name)
+        let package = || inputs::package_of(&evidence.text(&objection.definition)?);
+        objection.definition == entry.definition || package().as_ref() == Some(&entry.name)
     };
-    !after.objections.iter().any(|one| one.disputed_image() == Some(entry.image))
-        && !after.objections.iter().any(|new| !before.objections.contains(new) && is_about_it(new))
+    after.listed(&entry.name, &entry.platform).is_none()
+        && !after
+            .objections
+            .iter()
+            .any(|one| one.ground() == Ground::DisputedImage && one.statement == entry.image)
+        && !after.objections.difference(&before.objections).any(is_about_it)
 }
 
 /// The files that a root lists. Early roots may also list an editor's file, which nobody else has.
-pub(crate) fn files_of(root: &Root) -> impl Iterator<Item = &(String, Digest)> {
+pub(crate) fn files_of(root: &Root) -> impl Iterator<Item = (&String, &Digest)> {
     root.files.iter().filter(|(path, _)| path.split('/').all(people::is_file))
 }
 

@@ -15,8 +15,8 @@ use cairn_format::digest::Digest;
 use cairn_format::failure::{Failure, Result, doing};
 use cairn_rules::people::is_file;
 use cairn_rules::policy::Algorithms;
-use cairn_rules::quorum::{Question, Signed};
-use cairn_rules::statement::{Reproducer, Reproduction, Statement};
+use cairn_rules::quorum::Signed;
+use cairn_rules::statement::{Entry, Reproducer, Reproduction, Statement};
 use cairn_rules::verdict::Verdict;
 use std::collections::BTreeSet;
 
@@ -52,17 +52,17 @@ pub fn key_id(fingerprint: &str) -> String {
 
 /// The good signatures among the first [`MOST`] of a definition.
 pub fn of_definition(trust: &Trust, definition: &Digest) -> Vec<Witness> {
-    let (evidence, algorithms) = (&trust.evidence, &trust.policy.algorithms);
+    let evidence = &trust.evidence;
     let open = |file: String| {
         // Nobody may pass for a member of the team.
         let name = file.split('.').next().filter(|name| trust.people.get(name).is_none())?;
         let key = evidence.read(&format!("{DIRECTORY}/keys/{}", file.strip_suffix(".sig")?), MAX_KEY).ok()?;
-        let mut keyring = Keyring::default();
-        let fingerprint = keyring.add_file(&key, algorithms).ok()?;
+        let mut keyring = Keyring::new(trust.policy.algorithms.clone());
+        let fingerprint = keyring.add_file(&key).ok()?;
         let [key_path, path] = paths(name, &fingerprint, definition);
         let bytes = evidence.read(&path, MAX_FILE).ok().filter(|_| path.ends_with(&file))?;
-        let said = testimony(keyring.open(&bytes, algorithms, "").ok()?)
-            .filter(|said| said.definition == *definition)?;
+        let said =
+            testimony(keyring.open(&bytes, "").ok()?).filter(|said| said.entry.definition == *definition)?;
         Some(Witness { name: name.to_owned(), fingerprint, said, files: [(key_path, key), (path, bytes)] })
     };
     files(evidence, definition).take(MOST).filter_map(open).collect()
@@ -89,13 +89,12 @@ fn testimony(signed: Signed) -> Option<Reproduction> {
     }
 }
 
-fn agrees(said: &Reproduction, about: &Question) -> bool {
-    (said.name.as_str(), said.definition, &said.platform, said.image)
-        == (about.name.as_str(), about.definition, &about.platform, about.image)
+/// A witness's version does not matter.
+fn agrees(said: &Reproduction, about: &Entry) -> bool {
+    Entry { version: about.version.clone(), ..said.entry.clone() } == *about
 }
 
 /// Somebody who must have reproduced an image and everything below it: `--require`.
-#[derive(Default)]
 pub struct Required {
     name: String,
     /// The keys whose votes count for this person, at any publisher.
@@ -109,8 +108,9 @@ impl Required {
     /// `who` is a member of the team, or the path of a public key. A path has a dot or a slash, which no name has, so
     /// a team cannot make one of its members stand in for the user's file.
     pub fn named(gate: &Gate, who: &str) -> Result<Required> {
-        let (trust, mut required) =
-            (&gate.judge()?.trust, Required { name: who.to_owned(), ..Required::default() });
+        let (trust, keyring) = (&gate.judge()?.trust, Keyring::new(Algorithms::all()));
+        let mut required =
+            Required { name: who.to_owned(), voters: BTreeSet::new(), witnesses: BTreeSet::new(), keyring };
         if who.contains(['.', '/']) {
             required.add(&std::fs::read(who).map_err(doing(format!("read {who}")))?)?;
             return Ok(required);
@@ -130,7 +130,7 @@ impl Required {
     }
 
     fn add(&mut self, key: &[u8]) -> Result<()> {
-        let fingerprint = self.keyring.add_file(key, &Algorithms::all()).map_err(|why| {
+        let fingerprint = self.keyring.add_file(key).map_err(|why| {
             Failure::usage(format!("{} is not a public key that cairn accepts", self.name)).because(&why)
         })?;
         self.witnesses.insert(key_id(&fingerprint));
@@ -144,11 +144,11 @@ impl Required {
         let mut missing = all
             .iter()
             .filter_map(|one| one.about.as_ref().filter(|about| !self.has_reproduced(gate, one, about)));
-        let Question { name, image, .. } = missing.next_back()?;
+        let Entry { name, image, .. } = missing.next_back()?;
         Some(format!("{} has not reproduced {name} {image}", self.name))
     }
 
-    fn has_reproduced(&self, gate: &Gate, verdict: &Verdict, about: &Question) -> bool {
+    fn has_reproduced(&self, gate: &Gate, verdict: &Verdict, about: &Entry) -> bool {
         // Only files with this key in their names are opened, so other witnesses cannot crowd it out.
         let has_signed = |evidence: &Evidence| {
             let is_ours =
@@ -157,7 +157,7 @@ impl Required {
                 let bytes = evidence
                     .read(&format!("{DIRECTORY}/{}/{file}", about.definition.hex()), MAX_FILE)
                     .ok()?;
-                testimony(self.keyring.open(&bytes, &Algorithms::all(), "").ok()?)
+                testimony(self.keyring.open(&bytes, "").ok()?)
             });
             ours.any(|said| agrees(&said, about))
         };

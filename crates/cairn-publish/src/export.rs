@@ -130,7 +130,7 @@ impl<'a> Export<'a> {
 
     /// How many votes an image of this group needs.
     fn reproducers(&self, group: &str) -> usize {
-        self.trust.policy.group(group).reproducers as usize
+        self.trust.policy.group(group).reproducers
     }
 
     /// Writes a file below the directory.

@@ -275,7 +275,7 @@ impl Run<'_> {
             released: self.released(name, digest),
             definition: metadata
                 .definition
-                .and_then(|hash| inputs::text(&gate.judge().ok()?.trust.evidence, &hash)),
+                .and_then(|hash| gate.judge().ok()?.trust.evidence.text(&hash)),
             stored,
             metadata,
             has_page,
@@ -304,10 +304,10 @@ impl Run<'_> {
     }
 
     fn released(&self, name: &Name, image: Digest) -> Option<(i64, i64)> {
-        let mut snapshots = self.request.gate.judge().ok()?.history().ok()?.snapshots();
+        let mut snapshots = self.request.gate.judge().ok()?.releases();
         snapshots
             .find(|snapshot| {
-                snapshot.entries.iter().any(|entry| entry.image == image && entry.name == name.as_str())
+                snapshot.entries.iter().any(|entry| entry.image == image && entry.name == *name)
             })
             .map(|snapshot| (snapshot.number, snapshot.created))
     }

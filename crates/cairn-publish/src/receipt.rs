@@ -135,11 +135,12 @@ fn evidence(gate: &Gate) -> String {
     let Ok(judge) = gate.judge() else { return String::new() };
     let snapshot = judge.snapshot().ok();
     // Stored receipts hash the objections in this very form.
-    let named: Vec<_> = judge.named.iter().map(|objection| objection.written()).collect();
-    let mut text = format!("{} {:?} {:?}\n", judge.trust.known.digest, snapshot.map(|one| one.number), named);
+    let named = judge.named.iter().map(|one| format!("{one:?}").replacen("Objection", "ObjectionRef", 1));
+    let named = Vec::from_iter(named).join(", ");
+    let mut text = format!("{} {:?} [{named}]\n", judge.trust.known.digest, snapshot.map(|one| one.number));
     for entry in snapshot.iter().flat_map(|snapshot| &snapshot.entries) {
-        let (Ok(name), Ok(platform)) = (entry.name.parse(), entry.platform.parse()) else { continue };
-        let verdict = gate.on(platform).verdict_on(&name, entry.image);
+        let Ok(platform) = entry.platform.parse() else { continue };
+        let verdict = gate.on(platform).verdict_on(&entry.name, entry.image);
         let votes: Vec<_> =
             verdict.tally.votes.iter().map(|vote| (&vote.person, vote.said.timestamp)).collect();
         text += &format!("{} {votes:?}\n", verdict.status().keeps_votes());

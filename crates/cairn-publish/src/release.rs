@@ -32,12 +32,7 @@ impl Target {
 /// The images in a snapshot that `gate` accepts.
 pub fn targets_of(gate: &Gate, snapshot: &Snapshot) -> Vec<Target> {
     let listed = snapshot.entries.iter().filter_map(|entry| {
-        Some(Target::new(
-            &entry.name.parse().ok()?,
-            entry.platform.parse().ok()?,
-            entry.image,
-            &entry.version,
-        ))
+        Some(Target::new(&entry.name, entry.platform.parse().ok()?, entry.image, &entry.version))
     });
     listed
         .filter(|one| gate.on(one.platform).verdict_on(&one.name, one.image).status().keeps_votes())

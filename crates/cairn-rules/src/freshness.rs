@@ -6,9 +6,10 @@
 //! neither is used, unless this client has seen one of them before.
 
 use crate::ledger::Ledger;
+use crate::policy::Policy;
 use crate::prelude::*;
 use crate::quorum::Signed;
-use crate::roots::{self, SeenSnapshot, Unaccepted};
+use crate::roots::{SeenSnapshot, Unaccepted};
 use crate::statement::{Snapshot, Statement};
 
 /// How far the number of a pending snapshot may lie above the one before it.
@@ -37,6 +38,42 @@ pub struct Candidate {
     pub is_complete: bool,
 }
 
+impl Candidate {
+    /// Fails if it is older than what was `seen`, or has expired by its own word or by the policy's.
+    pub(crate) fn check(
+        &self,
+        policy: &Policy,
+        seen: Option<SeenSnapshot>,
+        now: i64,
+    ) -> Result<(), Unaccepted> {
+        let number = self.seen.number;
+        match seen {
+            Some(seen) if number < seen.number => Err(Unaccepted::Rollback { known: seen.number, number }),
+            Some(seen) if number == seen.number && self.seen != seen => Err(Unaccepted::Replaced(number)),
+            _ if has_expired(&self.snapshot, policy, now) => Err(Unaccepted::Expired),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// The policy's limit also binds a snapshot that claims a later expiry, which would let a site freeze its users. One
+/// that is dated ahead would get round that limit.
+fn has_expired(Snapshot { created, expires, .. }: &Snapshot, policy: &Policy, now: i64) -> bool {
+    let too_old = now.saturating_sub(*created) > i64::from(policy.maximum_age.snapshot_days) * DAY;
+    *expires <= now || too_old || *created > now.saturating_add(DAY)
+}
+
+/// Every snapshot that enough maintainers signed, oldest first. A signature counts here if its key was valid when the
+/// snapshot was made, and is not revoked. The releases that the root records need none.
+pub fn releases(ledger: &Ledger) -> Result<Vec<Candidate>, Stale> {
+    let (recorded, mut all) = (Vec::from_iter(ledger.past.releases()), Vec::new());
+    for number in numbers(ledger)? {
+        all.extend(candidates(ledger, number, None)?);
+    }
+    all.retain(|one| one.is_complete || recorded.contains(&one.seen));
+    Ok(all)
+}
+
 /// The signed snapshots from the highest number down to the first that is complete.
 pub fn recent(ledger: &Ledger, now: i64) -> Result<Vec<Candidate>, Stale> {
     let (mut all, numbers) = (Vec::new(), numbers(ledger)?);
@@ -63,28 +100,29 @@ pub fn last_number(numbers: &[i64], complete: i64) -> i64 {
         .fold(complete, |last, next| if (1..=MAX_GAP).contains(&(next - last)) { *next } else { last })
 }
 
-/// The one of the [`recent`] snapshots that is in force, and what to remember of it. `seen` is what was
-/// remembered before.
+/// The one of the [`recent`] snapshots that is in force. `seen` is what was remembered before.
 pub(crate) fn in_force(
     ledger: &Ledger,
     recent: &[Candidate],
     seen: Option<SeenSnapshot>,
     now: i64,
-) -> Result<(Snapshot, SeenSnapshot), Stale> {
+) -> Result<Candidate, Stale> {
     // If the remembered snapshot has lost a signer, that is the reason to give, not a rollback.
     let number = match recent.iter().find(|one| one.is_complete || Some(one.seen) == seen) {
         Some(candidate) => candidate.seen.number,
         None => *numbers(ledger)?.last().ok_or(Stale::None)?,
     };
-    let rule = (ledger.policy.snapshot.threshold as usize, ledger.policy.maximum_age.snapshot_days);
-    let mut source = Unaccepted::TooFew { whose: "maintainers", have: 0, need: rule.0 };
+    let too_few =
+        |have| Unaccepted::TooFew { whose: "maintainers", have, need: ledger.policy.snapshot.threshold };
+    let mut source = too_few(0);
     let (mut accepted, mut rivals) =
         (Vec::new(), Vec::from_iter(recent.iter().filter(|one| one.seen.number == number)));
     // The last one gives the reason. An abandoned draft must not make an expiry look like an attack.
     rivals.sort_by_key(|one| (one.is_complete, Some(one.seen) == seen));
     for one in rivals {
-        match roots::accept_snapshot(&one.snapshot, one.seen.digest, seen, one.signers.len(), rule, now) {
-            Ok(()) => accepted.push((one.snapshot.clone(), one.seen)),
+        match one.check(&ledger.policy, seen, now) {
+            Ok(()) if one.is_complete => accepted.push(one.clone()),
+            Ok(()) => source = too_few(one.signers.len()),
             Err(why) => source = why,
         }
     }
@@ -96,7 +134,7 @@ pub(crate) fn in_force(
 }
 
 /// The numbers in `snapshots/`, ascending.
-pub(crate) fn numbers(ledger: &Ledger) -> Result<Vec<i64>, Fault> {
+fn numbers(ledger: &Ledger) -> Result<Vec<i64>, Fault> {
     Ok(ledger.snapshots.as_ref().map_err(Fault::clone)?.keys().copied().collect())
 }
 
@@ -116,7 +154,7 @@ pub(crate) fn candidates(ledger: &Ledger, number: i64, at: Option<i64>) -> Resul
         all.push(Candidate {
             snapshot: draft.snapshot.clone(),
             seen: SeenSnapshot { number, digest: draft.digest },
-            is_complete: signers.len() >= ledger.policy.snapshot.threshold as usize,
+            is_complete: signers.len() >= ledger.policy.snapshot.threshold,
             signers,
         });
     }

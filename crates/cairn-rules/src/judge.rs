@@ -7,12 +7,11 @@
 mod ties;
 
 use crate::freshness::{self, Candidate, Stale};
-use crate::history::{History, listed};
 use crate::ledger::Ledger;
 use crate::prelude::*;
-use crate::quorum::{self, Question, Reason, Rules};
-use crate::roots::{self, SeenSnapshot, Unaccepted};
-use crate::statement::{Entry, Objection, Snapshot};
+use crate::quorum::{self, Rules, Tally};
+use crate::roots::{SeenSnapshot, Unaccepted};
+use crate::statement::{Entry, Ground, Objection, Snapshot};
 use crate::verdict::{Status, Verdict};
 use crate::withdrawals::{self, Standing};
 
@@ -24,8 +23,8 @@ pub struct Judge {
     pub now: i64,
     /// The last snapshot that this client accepted before.
     pub seen: Option<SeenSnapshot>,
-    /// The snapshot in force, and what to remember of it; or why there is none.
-    pub fresh: Result<(Snapshot, SeenSnapshot), Stale>,
+    /// The snapshot in force, or why there is none.
+    pub fresh: Result<Candidate, Stale>,
     /// The pending snapshots and the last complete one, newest first.
     pub recent: Vec<Candidate>,
     /// The objections that recent snapshots name, which stand even if their files are gone, and all withdrawals.
@@ -36,7 +35,8 @@ pub struct Judge {
     pub withdrawn: BTreeMap<Digest, String>,
     /// The last release that this client has seen or the root records, if no snapshot is in force.
     remembered: Option<Snapshot>,
-    history: Result<History, Stale>,
+    /// Every release, oldest first.
+    pub history: Result<Vec<Candidate>, Stale>,
     ties: ties::Ties,
 }
 
@@ -59,23 +59,24 @@ impl Judge {
         let snapshots =
             recent.iter().map(|one| &one.snapshot).chain(remembered.iter().filter(|old| !is_superseded(old)));
         let named: BTreeSet<&Objection> = snapshots.flat_map(|one| &one.objections).collect();
-        let mut named: Vec<Objection> = named.into_iter().filter(|one| !one.is_removal()).cloned().collect();
-        let withdrawals = withdrawals::standing(&ledger.withdrawals, ledger.rules());
+        let mut named: Vec<Objection> =
+            named.into_iter().filter(|one| one.ground() != Ground::Removal).cloned().collect();
+        let withdrawals = withdrawals::standing(&ledger);
         withdrawals.iter().for_each(|one| withdrawals::add(&mut named, one.named.clone()));
         let mut withdrawn = BTreeMap::new();
         for one in &named {
-            if let Objection::Withdrawal { image, reason, .. } = one {
-                withdrawn.entry(*image).or_insert(format!("withdrawn: {reason}"));
+            if let Ground::Withdrawal(reason) = one.ground() {
+                withdrawn.entry(one.statement).or_insert(format!("withdrawn: {reason}"));
             }
         }
-        let history = History::of(&ledger);
-        let ties = ties::find(&ledger, &named, history.iter().flat_map(History::snapshots));
+        let history = freshness::releases(&ledger);
+        let ties = ties::find(&ledger, &named, history.as_deref().unwrap_or_default());
         Judge { ledger, now, seen, fresh, recent, named, withdrawals, withdrawn, remembered, history, ties }
     }
 
-    /// The reason that a maintainer gave for withdrawing this very image.
-    pub fn withdrawal(&self, image: Digest) -> Option<&str> {
-        self.named.iter().find_map(|named| named.reason_to_withdraw(image))
+    /// Whether a maintainer has withdrawn this very image, by a statement or a snapshot's objection.
+    pub fn names_withdrawn(&self, image: Digest) -> bool {
+        self.named.iter().any(|one| one.withdrawn_image() == Some(image))
     }
 
     /// The last release: the newest snapshot that is complete, or is known to have been. It may have expired.
@@ -88,24 +89,44 @@ impl Judge {
 
     /// The snapshot in force, or why there is none.
     pub fn snapshot(&self) -> Result<&Snapshot, &Stale> {
-        self.fresh.as_ref().map(|(snapshot, _)| snapshot)
+        self.fresh.as_ref().map(|one| &one.snapshot)
     }
 
-    pub fn history(&self) -> Result<&History, &Stale> {
-        self.history.as_ref()
+    /// What the last release lists for a package.
+    pub fn released(&self, name: &Name, platform: Platform) -> Option<&Entry> {
+        self.last_complete()?.listed(name, platform.as_str())
     }
 
     /// The complete snapshots, oldest first. There are none if one cannot be read.
     pub fn releases(&self) -> impl DoubleEndedIterator<Item = &Snapshot> {
-        self.history.iter().flat_map(History::snapshots)
+        self.history.iter().flatten().map(|one| &one.snapshot)
+    }
+
+    pub fn rules(&self) -> Rules<'_> {
+        Rules { named: &self.named, ..self.ledger.rules(self.now) }
+    }
+
+    /// Rules 1 to 5.
+    pub fn tally(&self, question: &Entry) -> Result<Tally, Fault> {
+        Ok(quorum::count(
+            question,
+            &self.ledger.about(&question.name, question.definition)?.signed,
+            self.rules(),
+        ))
+    }
+
+    /// Rules 1 to 6.
+    pub fn passes(&self, question: &Entry) -> bool {
+        let group = self.ledger.policy.of(&question.name);
+        self.tally(question).is_ok_and(|tally| tally.dispute.is_none() && tally.too_few(group).is_empty())
     }
 
     /// Rules 1 to 7, for an image that the snapshot in force must list.
-    pub fn judge(&self, question: &Question) -> Verdict {
-        let mut verdict = self.count(question, self.ledger.rules());
+    pub fn judge(&self, question: &Entry) -> Verdict {
+        let mut verdict = self.count(question, self.rules());
         // Votes stay valid for a long time, so without this any older image that was once voted for would pass.
         if let Ok(snapshot) = self.snapshot()
-            && listed(snapshot, &question.name, &question.platform) != Some(&entry(question))
+            && !snapshot.lists(question)
         {
             verdict
                 .lower(Status::Unvouched, format!("snapshot {} does not list this image", snapshot.number));
@@ -114,13 +135,11 @@ impl Judge {
     }
 
     /// The same for an older version. Nobody renews its votes, so their age does not count.
-    pub(crate) fn judge_older(&self, question: &Question) -> Verdict {
-        let mut policy = self.ledger.policy.clone();
-        policy.maximum_age.signature_days = u32::MAX;
-        self.count(question, Rules { policy: &policy, ..self.ledger.rules() })
+    pub(crate) fn judge_older(&self, question: &Entry) -> Verdict {
+        self.count(question, Rules { oldest_vote: i64::MIN, ..self.rules() })
     }
 
-    fn count(&self, question: &Question, rules: Rules<'_>) -> Verdict {
+    fn count(&self, question: &Entry, rules: Rules<'_>) -> Verdict {
         let mut verdict = self.count_signatures(question, rules).unwrap_or_else(Verdict::refused);
         match self.disputed_elsewhere(question) {
             Ok(disputed) => disputed.iter().for_each(|(other, why)| {
@@ -136,14 +155,14 @@ impl Judge {
         verdict
     }
 
-    fn count_signatures(&self, question: &Question, rules: Rules<'_>) -> Result<Verdict, Fault> {
+    fn count_signatures(&self, question: &Entry, rules: Rules<'_>) -> Result<Verdict, Fault> {
         let found = self.ledger.about(&question.name, question.definition)?;
-        let (reasons, tally) =
-            quorum::shortfall(&self.with_objections(question.clone()), &found.signed, rules);
-        let mut verdict = Verdict::trusted();
-        for reason in reasons {
-            let is_dispute = matches!(reason, Reason::Disagreement(_));
-            verdict.lower(if is_dispute { Status::Disputed } else { Status::Unvouched }, reason);
+        let (tally, mut verdict) = (quorum::count(question, &found.signed, rules), Verdict::trusted());
+        if let Some(why) = &tally.dispute {
+            verdict.lower(Status::Disputed, why);
+        }
+        for missing in tally.too_few(rules.policy.of(&question.name)) {
+            verdict.lower(Status::Unvouched, missing);
         }
         verdict
             .ignored
@@ -152,12 +171,6 @@ impl Judge {
         (verdict.vote_keys, verdict.votes) = tally.for_podman(found, rules.people);
         verdict.tally = tally;
         Ok(verdict)
-    }
-
-    /// Adds what recent snapshots say about its definition.
-    fn with_objections(&self, question: Question) -> Question {
-        let named = self.named.iter().filter(|one| one.definition() == question.definition);
-        Question { named: named.cloned().collect(), ..question }
     }
 
     fn check_freshness(&self, verdict: &mut Verdict) {
@@ -177,21 +190,12 @@ impl Judge {
 
     /// A missing or half-signed snapshot must not hide an expired one, or a rollback.
     fn check_last_complete(&self) -> Result<(), String> {
-        match (self.history().map_err(Stale::to_string)?.newest(), self.seen) {
+        match (self.history.as_ref().map_err(Stale::to_string)?.last(), self.seen) {
             (None, None) => Ok(()),
             (None, Some(seen)) => Err(format!("snapshot {} was seen here before, and is gone", seen.number)),
-            (Some((snapshot, this)), seen) => {
-                // Its signers have been counted already.
-                let rule = (0, self.ledger.policy.maximum_age.snapshot_days);
-                roots::accept_snapshot(snapshot, this.digest, seen, 0, rule, self.now)
-                    .map_err(|why| format!("snapshot {}: {why}", this.number))
-            }
+            (Some(last), seen) => last
+                .check(&self.ledger.policy, seen, self.now)
+                .map_err(|why| format!("snapshot {}: {why}", last.seen.number)),
         }
     }
-}
-
-/// What a snapshot must list for this question.
-pub fn entry(question: &Question) -> Entry {
-    let Question { name, version, definition, image, platform, .. } = question.clone();
-    Entry { name: name.to_string(), version, definition, platform, image }
 }

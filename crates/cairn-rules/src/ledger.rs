@@ -76,9 +76,11 @@ impl Ledger {
         }
     }
 
-    pub fn rules(&self) -> Rules<'_> {
-        let root_threshold = usize::try_from(self.root.threshold).unwrap_or(usize::MAX);
-        Rules { policy: &self.policy, people: &self.people, past: &self.past, root_threshold }
+    /// The rules at one time, before any snapshot's objections.
+    pub fn rules(&self, now: i64) -> Rules<'_> {
+        let Ledger { policy, people, past, root, .. } = self;
+        let oldest_vote = now.saturating_sub(i64::from(policy.maximum_age.signature_days) * DAY);
+        Rules { policy, people, past, root_threshold: root.threshold, now, oldest_vote, named: &[] }
     }
 
     /// What people say about one definition of a package.
@@ -90,9 +92,9 @@ impl Ledger {
         }
     }
 
-    /// Every package that has signatures.
-    pub fn signed_packages(&self) -> BTreeSet<Name> {
-        self.definitions.keys().map(|(_, name)| name.clone()).collect()
+    /// Every snapshot that could be read, whoever signed it.
+    pub fn drafts(&self) -> impl Iterator<Item = &Draft> {
+        self.snapshots.iter().flat_map(BTreeMap::values).flatten().flatten()
     }
 
     /// Every statement about a definition, with the definition and package that it is filed under.

@@ -23,7 +23,7 @@
 extern crate alloc;
 
 pub mod freshness;
-pub mod history;
+
 pub mod inputs;
 pub mod judge;
 pub mod ledger;
@@ -43,7 +43,7 @@ pub mod withdrawals;
 mod prelude {
     pub use crate::Fault;
     pub use alloc::borrow::ToOwned;
-    pub use alloc::boxed::Box;
+
     pub use alloc::collections::{BTreeMap, BTreeSet};
     pub use alloc::rc::Rc;
     pub use alloc::string::{String, ToString};

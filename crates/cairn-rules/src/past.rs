@@ -35,15 +35,6 @@ impl Past {
     pub(crate) fn last_release(&self) -> Option<SeenSnapshot> {
         self.releases().max_by_key(|one| one.number)
     }
-
-    pub(crate) fn has_reinstated(&self, withdrawal: Digest, image: Digest) -> bool {
-        self.0.contains(&reinstated(withdrawal, image))
-    }
-
-    /// `objection` is named as in a settlement.
-    pub(crate) fn has_settled(&self, definition: Digest, image: Digest, objection: &str) -> bool {
-        self.0.contains(&settled(definition, image, objection))
-    }
 }
 
 pub fn released(SeenSnapshot { number, digest }: SeenSnapshot) -> String {
@@ -54,6 +45,7 @@ pub fn reinstated(withdrawal: Digest, image: Digest) -> String {
     format!("reinstated {image} {withdrawal}")
 }
 
+/// `objection` is named as in a settlement.
 pub fn settled(definition: Digest, image: Digest, objection: &str) -> String {
     format!("settled {definition} {image} {objection}")
 }

@@ -99,7 +99,12 @@ pub struct Key {
 impl Key {
     /// Whether it can sign at that time.
     pub fn is_valid(&self, at: i64) -> bool {
-        self.revoked.is_none() && (self.not_before.0..self.not_after.0).contains(&at)
+        self.revoked.is_none() && self.has_day(at)
+    }
+
+    /// Whether that time is within its days.
+    pub fn has_day(&self, at: i64) -> bool {
+        (self.not_before.0..self.not_after.0).contains(&at)
     }
 
     /// Whether a statement escapes revocation.
@@ -255,10 +260,15 @@ impl People {
         self.owner(&signed.fingerprint).is_some_and(|(_, key)| key.covers(&signed.digest))
     }
 
+    /// Whether the key of a signature is this person's.
+    pub fn is_by(&self, signed: &Signed, id: &str) -> bool {
+        self.owner(&signed.fingerprint).is_some_and(|(person, _)| person.id == id)
+    }
+
     /// The owner of a key, if that is a maintainer, and the key counts for this statement at that time.
     pub fn maintainer(&self, fingerprint: &str, statement: &Digest, at: i64) -> Option<&str> {
         let (person, key) = self.owner(fingerprint)?;
-        let counts = key.covers(statement) && (key.not_before.0..key.not_after.0).contains(&at);
+        let counts = key.covers(statement) && key.has_day(at);
         (counts && person.roles.contains(&Role::Maintainer)).then_some(&person.id)
     }
 
@@ -274,8 +284,7 @@ impl People {
 
     /// Whether an objection by that person still counts: it needs the role, and a key that covers it.
     pub fn may_object(&self, id: &str, statement: &Digest) -> bool {
-        let roles = [Role::Reproducer, Role::Machine];
-        let able = |p: &Person| roles.iter().any(|r| p.roles.contains(r));
+        let able = |p: &Person| p.roles.contains(&Role::Reproducer) || p.is_machine();
         self.get(id).is_some_and(|p| able(p) && p.keys.iter().any(|k| k.covers(statement)))
     }
 

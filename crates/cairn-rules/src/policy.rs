@@ -36,7 +36,7 @@
 //! A field that is unknown, a threshold of 0 or one that the people in the tree can
 //! never reach is refused when the policy is loaded, not when an image is.
 
-use crate::people::{People, Person, Role};
+use crate::people::{People, Role};
 use crate::prelude::*;
 
 /// The whole policy.
@@ -92,7 +92,7 @@ pub struct MaximumAge {
 #[serde(deny_unknown_fields)]
 pub struct SnapshotRule {
     /// This many maintainers.
-    pub threshold: u32,
+    pub threshold: usize,
 }
 
 /// What an image of a group needs.
@@ -100,26 +100,26 @@ pub struct SnapshotRule {
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Group {
     /// People who proposed the definition.
-    pub maintainers: u32,
+    pub maintainers: usize,
     /// People who read it and did not propose it.
-    pub reviewers: u32,
+    pub reviewers: usize,
     /// People who rebuilt it.
-    pub reproducers: u32,
+    pub reproducers: usize,
     /// Distinct organisations among the reproducers.
     #[serde(default = "one")]
-    pub organisations: u32,
+    pub organisations: usize,
     /// Distinct processor vendors.
     #[serde(default = "one")]
-    pub cpu_vendors: u32,
+    pub cpu_vendors: usize,
     /// Distinct build engines.
     #[serde(default = "one")]
-    pub engines: u32,
+    pub engines: usize,
     /// Distinct host distributions.
     #[serde(default = "one")]
-    pub distributions: u32,
+    pub distributions: usize,
 }
 
-fn one() -> u32 {
+fn one() -> usize {
     1
 }
 
@@ -141,6 +141,11 @@ impl Policy {
     pub fn group(&self, name: &str) -> &Group {
         let own = self.groups.get(name).or_else(|| self.groups.get("default"));
         own.expect("a policy without groups.default is refused when it is read")
+    }
+
+    /// The rule for a package.
+    pub fn of(&self, package: &Name) -> &Group {
+        self.group(package.group())
     }
 
     /// Every group table with its name.
@@ -208,34 +213,28 @@ impl Algorithms {
 impl Group {
     fn check(&self, path: &str, people: &People) -> Result<(), Fault> {
         let count = |role| people.with(role).count();
-        let field = |name: &str| format!("{path}.{name}");
         let reproducers = count(Role::Reproducer);
-        reach(&field("maintainers"), self.maintainers, count(Role::Maintainer), "maintainers")?;
-        reach(&field("reviewers"), self.reviewers, count(Role::Reviewer), "reviewers")?;
-        reach(&field("reproducers"), self.reproducers, reproducers, "reproducers")?;
-        let organisations: BTreeSet<&str> =
-            people.with(Role::Reproducer).map(|p: &Person| p.organisation.as_str()).collect();
-        reach(
-            &field("organisations"),
-            self.organisations,
-            organisations.len(),
-            "organisations with a reproducer",
-        )?;
-        for (name, wanted) in [
-            ("cpu-vendors", self.cpu_vendors),
-            ("engines", self.engines),
-            ("distributions", self.distributions),
+        let organisations: BTreeSet<_> = people.with(Role::Reproducer).map(|one| &one.organisation).collect();
+        let differing = "reproducers to differ in it";
+        for (name, wanted, available, of) in [
+            ("maintainers", self.maintainers, count(Role::Maintainer), "maintainers"),
+            ("reviewers", self.reviewers, count(Role::Reviewer), "reviewers"),
+            ("reproducers", self.reproducers, reproducers, "reproducers"),
+            ("organisations", self.organisations, organisations.len(), "organisations with a reproducer"),
+            ("cpu-vendors", self.cpu_vendors, reproducers, differing),
+            ("engines", self.engines, reproducers, differing),
+            ("distributions", self.distributions, reproducers, differing),
         ] {
-            reach(&field(name), wanted, reproducers, "reproducers to differ in it")?;
+            reach(&format!("{path}.{name}"), wanted, available, of)?;
         }
         Ok(())
     }
 }
 
-fn reach(field: &str, wanted: u32, available: usize, of: &str) -> Result<(), Fault> {
+fn reach(field: &str, wanted: usize, available: usize, of: &str) -> Result<(), Fault> {
     Fault::unless([
         (wanted > 0, &format!("{field}: must be at least 1")),
-        (wanted as usize <= available, &format!("{field} is {wanted}, but there are only {available} {of}")),
+        (wanted <= available, &format!("{field} is {wanted}, but there are only {available} {of}")),
     ])
 }
 

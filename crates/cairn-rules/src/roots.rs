@@ -8,7 +8,7 @@
 
 use crate::people::{People, Role};
 use crate::prelude::*;
-use crate::statement::{Root, Snapshot};
+use crate::statement::Root;
 
 /// Why a root or a snapshot is not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -51,20 +51,18 @@ pub fn accept(known: Option<&Root>, next: &Root, signed: &Signers) -> Result<(),
 
 /// Whether as many of a root's people have signed as it asks for.
 pub fn has_threshold(root: &Root, signed: &Signers) -> bool {
-    signers(root, signed) as i64 >= root.threshold
+    signers(root, signed) >= root.threshold
 }
 
 fn enough(whose: &'static str, root: &Root, signed: &Signers) -> Result<(), Unaccepted> {
-    let have = signers(root, signed);
-    // A root document is refused when it is read if its threshold is below 1.
-    let need = usize::try_from(root.threshold).unwrap_or(usize::MAX);
+    let (have, need) = (signers(root, signed), root.threshold);
     if have < need { Err(Unaccepted::TooFew { whose, have, need }) } else { Ok(()) }
 }
 
 /// How many people signed. Those who share a secret key are one.
 pub fn signers(root: &Root, signed: &Signers) -> usize {
     let mut groups: Vec<BTreeSet<&Vec<u8>>> = Vec::new();
-    for (_, keys) in &root.people {
+    for keys in root.people.values() {
         let mut secrets: BTreeSet<_> = keys.iter().filter_map(|key| signed.get(key)).collect();
         if secrets.is_empty() {
             continue;
@@ -103,37 +101,6 @@ pub struct SeenSnapshot {
     pub digest: Digest,
 }
 
-/// Accepts a snapshot signed by enough maintainers, not older than what was seen, and
-/// not expired by its own word or by the policy's.
-pub fn accept_snapshot(
-    snapshot: &Snapshot,
-    digest: Digest,
-    seen: Option<SeenSnapshot>,
-    maintainers: usize,
-    rule: (usize, u32),
-    now: i64,
-) -> Result<(), Unaccepted> {
-    let (need, days) = rule;
-    if let Some(seen) = seen {
-        if snapshot.number < seen.number {
-            return Err(Unaccepted::Rollback { known: seen.number, number: snapshot.number });
-        }
-        if snapshot.number == seen.number && digest != seen.digest {
-            return Err(Unaccepted::Replaced(snapshot.number));
-        }
-    }
-    // The policy's limit also binds a snapshot that claims a later expiry, which would let a site freeze its users. One
-    // that is dated ahead would get round that limit.
-    let too_old = now.saturating_sub(snapshot.created) > i64::from(days) * DAY;
-    if snapshot.expires <= now || too_old || snapshot.created > now.saturating_add(DAY) {
-        return Err(Unaccepted::Expired);
-    }
-    if maintainers < need {
-        return Err(Unaccepted::TooFew { whose: "maintainers", have: maintainers, need });
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -142,7 +109,7 @@ mod tests {
         let people = people.iter().map(|(who, keys)| {
             ((*who).to_owned(), keys.iter().map(|key| (*key).to_owned()).collect::<Vec<_>>())
         });
-        Root { version, expires: 0, threshold: 2, people: people.collect(), files: vec![] }
+        Root { version, expires: 0, threshold: 2, people: people.collect(), files: BTreeMap::new() }
     }
 
     #[test]

@@ -24,7 +24,7 @@ mod wire;
 
 use crate::prelude::*;
 
-pub use objection::{Objection, ObjectionRef};
+pub use objection::{Ground, Objection};
 
 /// The longest statement in bytes.
 pub const MAX_BYTES: usize = 64 * 1024;
@@ -72,10 +72,25 @@ impl Statement {
         text.into_bytes()
     }
 
-    /// The package and definition of a statement that may be an entry of a set.
-    pub fn set_key(&self) -> Option<(&str, Digest)> {
+    /// When its signer says that it was made. A root has no such time, and a set has that of its last entry.
+    pub fn time(&self) -> Option<i64> {
         match self {
-            Statement::Reproduction(vote) => Some((&vote.name, vote.definition)),
+            Statement::Reproduction(said) => Some(said.timestamp),
+            Statement::Maintainer(said) | Statement::Review(said) => Some(said.timestamp),
+            Statement::Dispute(said) => Some(said.timestamp),
+            Statement::Settlement(said) => Some(said.timestamp),
+            Statement::Withdrawal(said) => Some(said.timestamp),
+            Statement::Reinstatement(said) => Some(said.timestamp),
+            Statement::Snapshot(said) => Some(said.created),
+            Statement::Set(entries) => entries.iter().filter_map(Statement::time).max(),
+            Statement::Root(_) => None,
+        }
+    }
+
+    /// The package and definition of a statement that may be an entry of a set.
+    pub fn set_key(&self) -> Option<(&Name, Digest)> {
+        match self {
+            Statement::Reproduction(vote) => Some((&vote.entry.name, vote.entry.definition)),
             Statement::Maintainer(opinion) | Statement::Review(opinion) => {
                 Some((&opinion.name, opinion.definition))
             }
@@ -89,22 +104,15 @@ impl Statement {
 pub struct Reproduction {
     /// `REPOSITORY/GROUP/NAME:VERSION`, what podman compares with what it pulls.
     pub reference: String,
-    /// The manifest digest of the image.
-    pub image: Digest,
+    /// What was built, and what came out.
+    pub entry: Entry,
     /// The program that wrote this, for people to read.
     pub creator: String,
     /// Seconds since 1970.
     pub timestamp: i64,
     /// Whether a person or a machine says so.
     pub role: Reproducer,
-    /// The package, `group/name`.
-    pub name: String,
-    /// Its version; may be empty.
-    pub version: String,
-    /// The digest of its definition.
-    pub definition: Digest,
-    /// `linux/amd64`.
-    pub platform: String,
+
     /// Where it was built.
     pub host: Host,
     /// Its RUN lines were allowed a network: `"network":true` in `optional`.
@@ -144,7 +152,7 @@ pub struct Host {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opinion {
     /// The package.
-    pub name: String,
+    pub name: Name,
     /// The definition.
     pub definition: Digest,
     /// Seconds since 1970.
@@ -155,7 +163,7 @@ pub struct Opinion {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dispute {
     /// The package.
-    pub name: String,
+    pub name: Name,
     /// What was built.
     pub definition: Digest,
     /// For which platform.
@@ -182,9 +190,9 @@ pub struct Settlement {
     pub platform: String,
     /// Which image is right.
     pub image: Digest,
-    /// The objections that this ends, `PERSON sha256:…` of the bytes they signed; sorted,
-    /// no two alike, at most [`MAX_SETTLED`]. What is not named here goes on.
-    pub settles: Vec<String>,
+    /// The objections that this ends, `PERSON sha256:…` of the bytes they signed;
+    /// at most [`MAX_SETTLED`]. What is not named here goes on.
+    pub settles: BTreeSet<String>,
     /// Seconds since 1970.
     pub timestamp: i64,
 }
@@ -200,13 +208,13 @@ pub struct Withdrawal {
     pub timestamp: i64,
 }
 
-/// A maintainer's consent to end withdrawals. Both lists are sorted, no two alike.
+/// A maintainer's consent to end withdrawals.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reinstatement {
     /// The withdrawals, by the digest of the bytes that were signed.
-    pub ends: Vec<Digest>,
+    pub ends: BTreeSet<Digest>,
     /// They end for these images only.
-    pub images: Vec<Digest>,
+    pub images: BTreeSet<Digest>,
     /// Seconds since 1970.
     pub timestamp: i64,
 }
@@ -222,18 +230,34 @@ pub struct Snapshot {
     pub expires: i64,
     /// Sorted by name and platform, no two alike.
     pub entries: Vec<Entry>,
-    /// Every objection that was open then: it goes on when its file is gone. Sorted, no two
-    /// alike. A snapshot without any is written as it was before there was this member.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub objections: Vec<Objection>,
+    /// Every objection that was open then: it goes on when its file is gone. Without any, the member is omitted.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub objections: BTreeSet<Objection>,
 }
 
-/// One image in a [`Snapshot`].
+impl Snapshot {
+    /// What it lists for a package.
+    pub fn listed(&self, name: &Name, platform: &str) -> Option<&Entry> {
+        let found = self.entries.binary_search_by_key(&(name, platform), |one| (&one.name, &one.platform));
+        self.entries.get(found.ok()?)
+    }
+
+    /// Whether it lists this very image, with this definition and version.
+    pub fn lists(&self, entry: &Entry) -> bool {
+        self.listed(&entry.name, &entry.platform) == Some(entry)
+    }
+
+    pub fn on(&self, platform: Platform) -> impl Iterator<Item = &Entry> {
+        self.entries.iter().filter(move |entry| entry.platform == platform.as_str())
+    }
+}
+
+/// The claim that a definition gives an image: what a [`Snapshot`] lists, and what a verdict is about.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     /// The package.
-    pub name: String,
-    /// Its version.
+    pub name: Name,
+    /// Its version; may be empty.
     pub version: String,
     /// Its definition.
     pub definition: Digest,
@@ -251,15 +275,25 @@ pub struct Root {
     /// Seconds since 1970; from then on it is refused.
     pub expires: i64,
     /// How many of `people` must sign this and the next one.
-    pub threshold: i64,
+    pub threshold: usize,
     /// Whose signatures make this and the next one, with the fingerprints of the keys
-    /// that count for each; sorted, no person or key twice.
-    pub people: Vec<(String, Vec<String>)>,
-    /// `trust/policy.toml` and every file below `trust/keys/`, sorted by path.
-    pub files: Vec<(String, Digest)>,
+    /// that count for each; no key twice.
+    pub people: BTreeMap<String, Vec<String>>,
+    /// `trust/policy.toml` and every file below `trust/keys/`, by path.
+    pub files: BTreeMap<String, Digest>,
 }
 
 impl Root {
+    /// The hash of the document as cairn writes it.
+    pub fn fingerprint(&self) -> Digest {
+        Digest::of(&Statement::Root(self.clone()).to_bytes())
+    }
+
+    /// The fingerprints of all its people's keys.
+    pub fn keys(&self) -> impl Iterator<Item = &String> {
+        self.people.values().flatten()
+    }
+
     /// Whether it differs from `before` only in its version and expiry.
     pub fn renews(&self, before: &Root) -> bool {
         (self.threshold, &self.people, &self.files) == (before.threshold, &before.people, &before.files)

@@ -3,7 +3,7 @@
 use crate::inputs;
 use crate::judge::Judge;
 use crate::prelude::*;
-use crate::quorum::Question;
+use crate::statement::Entry;
 use crate::verdict::Input;
 
 /// One package of the tree, with the image that `digests/` records for it.
@@ -22,9 +22,15 @@ pub struct Subject {
 }
 
 impl Subject {
-    /// Is `image` what this definition gives?
-    pub fn question(&self, image: Digest, now: i64) -> Question {
-        Question::new(&self.name, &self.version, self.definition, self.platform.as_str(), image, now)
+    /// The claim that this definition gives `image`.
+    pub fn entry(&self, image: Digest) -> Entry {
+        let (name, version, platform) = (self.name.clone(), self.version.clone(), self.platform.to_string());
+        Entry { name, version, definition: self.definition, platform, image }
+    }
+
+    /// The same for the recorded image.
+    pub fn recorded(&self) -> Option<Entry> {
+        Some(self.entry(self.image?))
     }
 }
 
@@ -52,11 +58,8 @@ impl Packages {
     /// Containerfiles. A package whose text is missing has no subject, and is refused.
     pub fn published(judge: &Judge, platform: Platform) -> Packages {
         let (mut subjects, mut recorded) = (Vec::new(), BTreeMap::new());
-        let entries = judge.last_complete().into_iter().flat_map(|snapshot| &snapshot.entries);
-        for entry in entries.filter(|entry| entry.platform == platform.as_str()) {
-            let Some(Question { name, version, definition, image, .. }) = Question::about(entry, 0) else {
-                continue;
-            };
+        for entry in judge.last_complete().into_iter().flat_map(|snapshot| snapshot.on(platform)) {
+            let Entry { name, version, definition, image, .. } = entry.clone();
             recorded.insert(name.clone(), image);
             if let Some(text) = judge.ledger.texts.get(&definition).cloned() {
                 let needs = inputs::packages(&text);

@@ -1,7 +1,8 @@
 //! What is known of one image. The default is "not trusted".
 
 use crate::prelude::*;
-use crate::quorum::{Question, Tally};
+use crate::quorum::Tally;
+use crate::statement::Entry;
 
 /// Where an image stands, from best to worst.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,7 +63,7 @@ pub struct Verdict {
     /// Signature files that do not count, each with the reason.
     pub ignored: Vec<String>,
     /// The image and definition whose signatures were counted.
-    pub about: Option<Question>,
+    pub about: Option<Entry>,
     /// Who signed what.
     pub tally: Tally,
     /// The verdicts on what it is built from.

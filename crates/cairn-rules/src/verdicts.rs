@@ -3,13 +3,12 @@
 //!
 //! [`Verdicts::of`] fills the table once, and [`Verdicts::judge`] is the one path for current and older images.
 
-use crate::history::listed;
 use crate::inputs;
-use crate::judge::{Judge, entry};
+use crate::judge::Judge;
 use crate::prelude::*;
-use crate::quorum::Question;
+use crate::statement::Entry;
 use crate::statement::{Snapshot, Statement};
-use crate::subject::Packages;
+use crate::subject::{Packages, Subject};
 use crate::verdict::{Input, Status, Verdict};
 use cairn_format::platform::TWINS;
 
@@ -98,15 +97,13 @@ impl Verdicts {
 
     fn by_name(&mut self, platform: Platform, name: &Name) -> Verdict {
         let case = self.case.clone();
-        if let Some(subject) = case.on(platform).subject(name)
-            && let Some(image) = subject.image
-        {
-            return self.judge(platform, &subject.question(image, case.now()), true);
+        if let Some(recorded) = case.on(platform).subject(name).and_then(Subject::recorded) {
+            return self.judge(platform, &recorded, true);
         }
         // Snapshots leave out what is withdrawn or disputed, and users should be told which.
         let releases =
             case.judge.iter().filter(|_| case.on(platform).is_published).flat_map(|judge| judge.releases());
-        let last = releases.rev().find_map(|snapshot| listed(snapshot, name, platform.as_str()));
+        let last = releases.rev().find_map(|snapshot| snapshot.listed(name, platform.as_str()));
         let verdict = last.map(|entry| self.older(&(platform, name.clone(), entry.image)));
         verdict
             .filter(|one| one.status().is_rejected())
@@ -137,8 +134,13 @@ impl Verdicts {
     fn older(&mut self, key @ (platform, name, image): &Key) -> Verdict {
         let mut all = Vec::new();
         for (version, definition) in self.versions.get(key).cloned().unwrap_or_default().into_keys() {
-            let question =
-                Question::new(name, &version, definition, platform.as_str(), *image, self.case.now());
+            let question = Entry {
+                name: name.clone(),
+                version,
+                definition,
+                platform: platform.to_string(),
+                image: *image,
+            };
             all.push(self.judge(*platform, &question, false));
         }
         // Without a vote, nobody has claimed that the definition gives this image.
@@ -148,8 +150,8 @@ impl Verdicts {
     }
 
     /// Rules 1 to 8 for an image under one definition. It is either offered as the current one, or was once released.
-    fn judge(&mut self, platform: Platform, question: &Question, is_current: bool) -> Verdict {
-        let (case, Question { name, definition, .. }) = (self.case.clone(), question);
+    fn judge(&mut self, platform: Platform, question: &Entry, is_current: bool) -> Verdict {
+        let (case, Entry { name, definition, .. }) = (self.case.clone(), question);
         let versions = self.versions.get(&(platform, name.clone(), question.image));
         let released = versions.and_then(|all| *all.get(&(question.version.clone(), *definition))?);
         let mut verdict = match &case.judge {
@@ -192,16 +194,16 @@ impl Verdicts {
         }
         // An older image may have known faults, so it never passes for the current one.
         if let Some(number) = released.filter(|_| !is_current && verdict.is_trusted()) {
-            let since =
-                match judge.snapshot().ok().and_then(|newest| listed(newest, name, &question.platform)) {
-                    Some(successor) if successor.image != question.image => {
-                        format!("the current image is {}", successor.image)
-                    }
-                    _ if !case.on(platform).recorded.contains_key(name) => {
-                        "the package has no current image".to_owned()
-                    }
-                    _ => "the tree has moved on".to_owned(),
-                };
+            let since = match judge.snapshot().ok().and_then(|newest| newest.listed(name, &question.platform))
+            {
+                Some(successor) if successor.image != question.image => {
+                    format!("the current image is {}", successor.image)
+                }
+                _ if !case.on(platform).recorded.contains_key(name) => {
+                    "the package has no current image".to_owned()
+                }
+                _ => "the tree has moved on".to_owned(),
+            };
             verdict.lower(
                 Status::Replaced,
                 format!("replaced: it was trusted in snapshot {number}, and {since}"),
@@ -214,7 +216,7 @@ impl Verdicts {
     fn add_inputs(
         &mut self,
         platform: Platform,
-        question: &Question,
+        question: &Entry,
         text: &str,
         is_current: bool,
         verdict: &mut Verdict,
@@ -265,7 +267,7 @@ impl Verdicts {
             verdict.tally.votes.extract_if(.., |vote| vote.said.twins.is_some_and(&mut is_void)).collect();
         if let (Some(judge), Some(about)) = (&self.case.judge, &verdict.about)
             && !void.is_empty()
-            && !verdict.tally.too_few(&judge.ledger.policy, about.name.group()).is_empty()
+            && !verdict.tally.too_few(judge.ledger.policy.of(&about.name)).is_empty()
         {
             let people = Vec::from_iter(void.iter().map(|vote| vote.person.as_str())).join(", ");
             verdict.lower(
@@ -282,18 +284,17 @@ pub fn twins(platform: Platform, image: Digest) -> Option<Key> {
 }
 
 /// Rules 1 to 7. `--unvouched` accepts an image that only lacks signatures, so a rollback must not look like that.
-fn current(judge: &Judge, question: &Question, versions: Option<&Versions>) -> Verdict {
+fn current(judge: &Judge, question: &Entry, versions: Option<&Versions>) -> Verdict {
     let mut verdict = judge.judge(question);
     if verdict.status() != Status::Unvouched {
         return verdict;
     }
-    if let Err(unreadable) = judge.history() {
+    if let Err(unreadable) = &judge.history {
         verdict.lower(Status::Refused, unreadable);
     }
     let last = versions.and_then(|all| *all.values().max()?);
     let is_newer = |one: &&Snapshot| {
-        last.is_some_and(|last| one.number > last)
-            && listed(one, &question.name, &question.platform).is_some()
+        last.is_some_and(|last| one.number > last) && one.listed(&question.name, &question.platform).is_some()
     };
     if let Some(newer) = judge.releases().find(is_newer) {
         verdict.lower(
@@ -305,24 +306,22 @@ fn current(judge: &Judge, question: &Question, versions: Option<&Versions>) -> V
 }
 
 fn versions(judge: &Judge) -> BTreeMap<Key, Versions> {
-    let mut all = BTreeMap::<Key, Versions>::new();
-    let mut add = |platform: &str, name, image, version: &String, definition, number| {
-        if let Some(platform) = Platform::ALL.into_iter().find(|one| one.as_str() == platform) {
-            all.entry((platform, name, image)).or_default().insert((version.clone(), definition), number);
-        }
-    };
-    for ((definition, name), signed) in judge.ledger.statements() {
-        if let Statement::Reproduction(vote) = &signed.statement
-            && vote.definition == *definition
-        {
-            add(&vote.platform, name.clone(), vote.image, &vote.version, *definition, None);
-        }
-    }
-    for snapshot in judge.releases() {
-        for one in &snapshot.entries {
-            if let Ok(name) = one.name.parse() {
-                add(&one.platform, name, one.image, &one.version, one.definition, Some(snapshot.number));
+    let voted =
+        judge.ledger.statements().filter_map(|((definition, name), signed)| match &signed.statement {
+            Statement::Reproduction(vote) if vote.entry.definition == *definition => {
+                Some((name, &vote.entry, None))
             }
+            _ => None,
+        });
+    let released = judge.releases().flat_map(|snapshot| {
+        snapshot.entries.iter().map(|entry| (&entry.name, entry, Some(snapshot.number)))
+    });
+    let mut all = BTreeMap::<Key, Versions>::new();
+    for (name, entry, number) in voted.chain(released) {
+        if let Some(platform) = Platform::ALL.into_iter().find(|one| one.as_str() == entry.platform) {
+            all.entry((platform, name.clone(), entry.image))
+                .or_default()
+                .insert((entry.version.clone(), entry.definition), number);
         }
     }
     all
@@ -333,11 +332,7 @@ impl Case {
         &self.packages[platform as usize]
     }
 
-    fn now(&self) -> i64 {
-        self.judge.as_ref().map_or(0, |judge| judge.now)
-    }
-
-    fn text(&self, platform: Platform, question: &Question) -> Option<&str> {
+    fn text(&self, platform: Platform, question: &Entry) -> Option<&str> {
         let own =
             self.on(platform).subject(&question.name).filter(|one| one.definition == question.definition);
         let stored = || self.judge.as_ref()?.ledger.texts.get(&question.definition);
@@ -346,18 +341,17 @@ impl Case {
 
     /// Asking by digest must not get round the age of the votes for what is defined now, unless the snapshot in force
     /// has superseded it.
-    fn needs_fresh_votes(&self, judge: &Judge, platform: Platform, question: &Question) -> bool {
+    fn needs_fresh_votes(&self, judge: &Judge, platform: Platform, question: &Entry) -> bool {
         let subject = self.on(platform).subject(&question.name);
         let newest =
-            judge.snapshot().ok().and_then(|newest| listed(newest, &question.name, &question.platform));
+            judge.snapshot().ok().and_then(|newest| newest.listed(&question.name, &question.platform));
         subject.is_some_and(|one| (one.definition, one.image) == (question.definition, Some(question.image)))
-            && newest.is_none_or(|newest| *newest == entry(question))
+            && newest.is_none_or(|newest| newest == question)
     }
 
     /// Whether the last release has this image under another definition than the tree's.
     fn is_redefined(&self, (platform, name, image): &Key) -> bool {
-        let released =
-            self.judge.as_ref().and_then(|judge| listed(judge.last_complete()?, name, platform.as_str()));
+        let released = self.judge.as_ref().and_then(|judge| judge.released(name, *platform));
         let both = released.zip(self.on(*platform).subject(name));
         both.is_some_and(|(released, subject)| {
             released.image == *image && released.definition != subject.definition
@@ -394,7 +388,7 @@ impl Case {
         };
         let mut verdict = Verdict::refused(NEVER_LISTED);
         if let Some(subject) = packages.subject(name) {
-            verdict.reasons.extend(judge.judge_older(&subject.question(*image, judge.now)).reasons);
+            verdict.reasons.extend(judge.judge_older(&subject.entry(*image)).reasons);
         }
         verdict
     }

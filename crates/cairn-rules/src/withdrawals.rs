@@ -1,9 +1,10 @@
 //! One maintainer withdraws an image. That stands until as many maintainers as sign a snapshot have named both the
 //! withdrawal and the image in a reinstatement.
 
+use crate::ledger::Ledger;
+use crate::past;
 use crate::prelude::*;
-use crate::quorum::{Rules, Signed};
-use crate::statement::{Objection, Statement};
+use crate::statement::{Ground, Objection, Statement};
 
 /// One image of a withdrawal that has not ended.
 #[derive(Debug, Clone)]
@@ -14,19 +15,17 @@ pub struct Standing {
     pub named: Objection,
 }
 
-/// The withdrawals that stand, given every good signature in `signatures/withdrawals`. Pure.
-pub fn standing(signed: &[Signed], rules: Rules<'_>) -> Vec<Standing> {
+/// The withdrawals that stand.
+pub fn standing(ledger: &Ledger) -> Vec<Standing> {
     let mut all = Vec::new();
-    for one in signed {
+    for one in &ledger.withdrawals {
         if let Statement::Withdrawal(said) = &one.statement
-            && rules.people.maintainer(&one.fingerprint, &one.digest, said.timestamp).is_some()
+            && ledger.people.maintainer(&one.fingerprint, &one.digest, said.timestamp).is_some()
         {
-            for entry in
-                said.entries.iter().filter(|entry| !has_ended(one.digest, entry.image, signed, rules))
-            {
+            for entry in said.entries.iter().filter(|entry| !has_ended(one.digest, entry.image, ledger)) {
                 all.push(Standing {
                     statement: one.digest,
-                    named: Objection::withdrawal(entry, &said.reason),
+                    named: Objection::new(entry, Ground::Withdrawal(&said.reason)),
                 });
             }
         }
@@ -44,25 +43,26 @@ pub fn add(named: &mut Vec<Objection>, withdrawal: Objection) {
 }
 
 /// Each withdrawal that enough reinstatements name, with its image.
-pub fn ended(signed: &[Signed], rules: Rules<'_>) -> Vec<(Digest, Digest)> {
-    let mut named = BTreeSet::new();
-    for one in signed {
+pub fn ended(ledger: &Ledger) -> Vec<(Digest, Digest)> {
+    let mut named = Vec::new();
+    for one in &ledger.withdrawals {
         // Only pairs that a withdrawal has, so that one maintainer cannot make the list huge.
         if let Statement::Withdrawal(said) = &one.statement {
             named.extend(said.entries.iter().map(|entry| (one.digest, entry.image)));
         }
     }
-    named.into_iter().filter(|(withdrawal, image)| has_ended(*withdrawal, *image, signed, rules)).collect()
+    named.retain(|(withdrawal, image)| has_ended(*withdrawal, *image, ledger));
+    named
 }
 
-fn has_ended(withdrawal: Digest, image: Digest, signed: &[Signed], rules: Rules<'_>) -> bool {
-    let people = signed.iter().filter_map(|one| match &one.statement {
+fn has_ended(withdrawal: Digest, image: Digest, ledger: &Ledger) -> bool {
+    let people = ledger.withdrawals.iter().filter_map(|one| match &one.statement {
         // It names the withdrawal by its hash, so an old reinstatement cannot end a later withdrawal of the same image.
         Statement::Reinstatement(said) if said.ends.contains(&withdrawal) && said.images.contains(&image) => {
-            rules.people.maintainer(&one.fingerprint, &one.digest, said.timestamp)
+            ledger.people.maintainer(&one.fingerprint, &one.digest, said.timestamp)
         }
         _ => None,
     });
-    rules.past.has_reinstated(withdrawal, image)
-        || people.collect::<BTreeSet<_>>().len() >= rules.policy.snapshot.threshold as usize
+    ledger.past.0.contains(&past::reinstated(withdrawal, image))
+        || people.collect::<BTreeSet<_>>().len() >= ledger.policy.snapshot.threshold
 }

@@ -6,10 +6,11 @@ use cairn_core::json::{self, Value};
 use cairn_trust::expiry::NOTICE;
 use cairn_trust::people::People;
 use cairn_trust::policy::{Algorithms, Policy};
+use cairn_trust::state_files::read_if_present;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use std::fs;
 use std::path::Path;
-use std::{fs, io};
 use toml_edit::{DocumentMut, value};
 
 /// Committed with `trust/`. Verifiers ignore names that begin with a dot.
@@ -32,10 +33,7 @@ pub struct Answers {
 
 impl Answers {
     pub fn read(root: &Path) -> Result<Answers> {
-        let bytes = match fs::read(root.join(FILE)) {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Answers::default()),
-            bytes => bytes.map_err(doing(format!("read {FILE}")))?,
-        };
+        let Some(bytes) = read_if_present(&root.join(FILE))? else { return Ok(Answers::default()) };
         json::from_slice(&bytes)
             .map_err(|error| doing(format!("read {FILE}"))(error).hint("delete it, and answer again"))
     }

@@ -6,10 +6,10 @@
 //! ```
 //!
 //! in-toto signs a document's canonical form: members sorted, nothing between tokens,
-//! only `"` and `\` escaped. For the texts that stand here that is [`Value::compact`].
+//! only `"` and `\` escaped.
 
-use cairn_core::json::Value;
-use cairn_trust::statement::Reproduction;
+use cairn_core::digest::Digest;
+use cairn_trust::statement::Entry;
 
 /// The name of the only step.
 pub const STEP: &str = "build";
@@ -19,19 +19,9 @@ pub const DEFINITION: &str = "definition";
 pub const MANIFEST: &str = "manifest.json";
 
 /// The bytes that a reproducer signs for in-toto.
-pub fn link(vote: &Reproduction) -> String {
-    let artifact = |name: &str, hex: String| {
-        Value::object([(name.to_owned(), Value::object([("sha256", Value::from(hex))]))])
-    };
-    let empty = || Value::Object(Vec::new());
-    Value::object([
-        ("_type", "link".into()),
-        ("byproducts", empty()),
-        ("command", Value::Array(Vec::new())),
-        ("environment", empty()),
-        ("materials", artifact(DEFINITION, vote.definition.hex())),
-        ("name", STEP.into()),
-        ("products", artifact(MANIFEST, vote.image.hex())),
-    ])
-    .compact()
+pub fn link(vote: &Entry) -> String {
+    let artifact = |name, digest: Digest| format!(r#"{{"{name}":{{"sha256":"{}"}}}}"#, digest.hex());
+    let (materials, products) = (artifact(DEFINITION, vote.definition), artifact(MANIFEST, vote.image));
+    let empty = r#""byproducts":{},"command":[],"environment":{}"#;
+    format!(r#"{{"_type":"link",{empty},"materials":{materials},"name":"{STEP}","products":{products}}}"#)
 }

@@ -145,7 +145,7 @@ pub struct Addition<'a> {
     text: String,
     public: Vec<u8>,
     algorithms: Algorithms,
-    directory: PathBuf,
+
     evidence: Evidence,
 }
 
@@ -176,23 +176,15 @@ impl<'a> Addition<'a> {
             Source::Ssh(path) => std::fs::read(path).map_err(doing(format!("read {}", path.display())))?,
         };
         let algorithms = files.text("policy.toml").ok().and_then(Algorithms::of).unwrap_or(algorithms);
-        let alone = People::new([person.clone()]).map_err(invalid)?;
-        Keyring::load(&alone, &algorithms, |_, _| Ok::<_, EnvelopeError>(public.clone())).map_err(
-            |error| {
-                Failure::usage("no signature by this key would count")
-                    .because(&error)
-                    .hint("use an Ed25519 key, or see [algorithms] in trust/policy.toml")
-            },
-        )?;
-        Ok(Addition {
-            key,
-            directory: root.join("trust/keys").join(&person.id),
-            evidence: Evidence::tree(root),
-            person,
-            text,
-            public,
-            algorithms,
+        Keyring::load(&People::new([person.clone()]).map_err(invalid)?, &algorithms, |_, _| {
+            Ok(public.clone())
         })
+        .map_err(|error: EnvelopeError| {
+            Failure::usage("no signature by this key would count")
+                .because(&error)
+                .hint("use an Ed25519 key, or see [algorithms] in trust/policy.toml")
+        })?;
+        Ok(Addition { key, evidence: Evidence::tree(root), person, text, public, algorithms })
     }
 
     /// The content of its public key file.
@@ -205,7 +197,7 @@ impl<'a> Addition<'a> {
             Source::Ssh(path) => Some(path.as_path()),
             Source::Gpg(_) => None,
         };
-        Signer::among(&self.person, self.person.keys.iter(), ssh, &self.directory, &self.algorithms)
+        Signer::among(&self.person, self.person.keys.iter(), ssh, &self.evidence, &self.algorithms)
     }
 
     /// Makes one signature, which is thrown away.
@@ -217,11 +209,9 @@ impl<'a> Addition<'a> {
     /// Writes the public key and `person.toml`; gives the path of that.
     pub fn write(&self) -> Result<PathBuf> {
         copies::keep_for_newest(&self.evidence)?;
-        let toml = self.directory.join("person.toml");
-        self.person
-            .keys
-            .iter()
-            .try_for_each(|key| write_whole(&self.directory.join(&key.file), &self.public))?;
+        let directory = self.evidence.path("trust/keys").join(&self.person.id);
+        let toml = directory.join("person.toml");
+        self.person.keys.iter().try_for_each(|key| write_whole(&directory.join(&key.file), &self.public))?;
         write_whole(&toml, self.text.as_bytes())?;
         Ok(toml)
     }

@@ -12,6 +12,6 @@ pub mod policy;
 mod program;
 pub mod reviews;
 pub mod session;
-mod signature_file;
+
 pub mod signer;
 pub mod snapshot;

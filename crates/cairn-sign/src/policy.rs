@@ -8,13 +8,12 @@ mod signed;
 
 pub use signed::SeenRoot;
 
-use crate::signature_file;
 use crate::signer::Signer;
 use cairn_core::atomic::write_whole;
 use cairn_core::date::DAY;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::directory::{
-    self, DirectoryError, Evidence, FoundSignatures, KnownRoot, TrustFiles, root_directory, root_file,
+    self, DirectoryError, Evidence, KnownRoot, TrustFiles, root_directory, root_file,
 };
 use cairn_trust::envelope::Keyring;
 use cairn_trust::past::FILE as PAST;
@@ -22,7 +21,7 @@ use cairn_trust::people::{Key, People, Person, Role};
 use cairn_trust::policy::Policy;
 use cairn_trust::roots::{self, Signers};
 use cairn_trust::statement::{Root, Statement};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -60,45 +59,36 @@ impl Proposal {
         signed_roots: PathBuf,
         now: i64,
     ) -> Result<Proposal> {
-        let people = files.people().map_err(unusable)?;
-        let policy = files.policy(&people).map_err(unusable)?;
-        let keyring = files.keyring(&people, &policy).map_err(unusable)?;
-        let mut proposal = Proposal {
-            evidence,
-            files,
-            people,
-            policy,
-            keyring,
-            accepted: None,
-            newest: None,
-            known,
-            signed_roots,
-            now,
-        };
-        let Proposal { evidence, keyring, policy, .. } = &proposal;
-        let versions = directory::root_versions(evidence).map_err(unusable)?;
-        let newest = versions.last().copied().unwrap_or(1);
-        let first = directory::first_version(evidence, newest, keyring, &policy.algorithms).ok();
+        let (people, policy, keyring) = files.open().map_err(unusable)?;
+        let versions = directory::root_versions(&evidence).map_err(unusable)?;
+        let last = versions.last().copied().unwrap_or(1);
+        let first = directory::first_version(&evidence, last, &keyring).ok();
+        let (mut accepted, mut newest) = (None, None);
         for version in versions {
-            let (root, digest) = directory::read_root(&proposal.evidence, version).map_err(unusable)?;
-            let is_accepted = match (&proposal.accepted, known) {
+            let (root, digest) = directory::read_root(&evidence, version).map_err(unusable)?;
+            let is_accepted = match (&accepted, known) {
                 (None, Some(known)) => known == KnownRoot { version, digest },
                 (None, None) if first != Some(version) => false,
-                (None, None) if version < newest => true,
-                (before, _) => roots::accept(before.as_ref(), &root, &proposal.signers(&root)).is_ok(),
+                (None, None) if version < last => true,
+                (before, _) => roots::accept(
+                    before.as_ref(),
+                    &root,
+                    &keyring.root_signers(&evidence, &root).unwrap_or_default().0,
+                )
+                .is_ok(),
             };
             if is_accepted {
-                proposal.accepted = Some(root.clone());
+                accepted = Some(root.clone());
             }
-            proposal.newest = Some(root);
+            newest = Some(root);
         }
-        Ok(proposal)
+        Ok(Proposal { evidence, files, people, policy, keyring, accepted, newest, known, signed_roots, now })
     }
 
     pub fn person(&self, id: &str) -> Result<&Person> {
         self.people.get(id).ok_or_else(|| {
             let failure = Failure::usage(format!("nobody in trust/keys is called {id}"));
-            if !self.accepted.iter().flat_map(|root| &root.people).any(|(root, _)| root == id) {
+            if !self.accepted.iter().any(|root| root.people.contains_key(id)) {
                 return failure;
             }
             failure
@@ -131,13 +121,11 @@ impl Proposal {
     pub fn draft(&mut self, threshold: Option<u32>, days: u32) -> Result<Root> {
         self.refuse_strangers()?;
         let (unrevoked, live) = (self.roots_after(0), self.roots_after(self.now));
-        let usual = self
-            .accepted
-            .as_ref()
-            .map_or(live.len() as i64 / 2 + 1, |before| before.threshold.min(unrevoked.len() as i64));
+        let usual =
+            self.accepted.as_ref().map_or(live.len() / 2 + 1, |before| before.threshold.min(unrevoked.len()));
         // Keys that ran out before their renewal must not lower the threshold.
-        let people = if threshold.is_none() && (live.len() as i64) < usual { unrevoked } else { live };
-        let (threshold, most) = (threshold.map_or(usual, i64::from), people.len() as i64);
+        let people = if threshold.is_none() && live.len() < usual { unrevoked } else { live };
+        let (threshold, most) = (threshold.map_or(usual, |given| given as usize), people.len());
         if !(1..=most).contains(&threshold) {
             return Err(Failure::usage(format!(
                 "the threshold must be between 1 and {most}, the people with the role root"
@@ -151,7 +139,7 @@ impl Proposal {
     }
 
     /// People with the role root, each with the unrevoked keys that end after that time.
-    fn roots_after(&self, time: i64) -> Vec<(String, Vec<String>)> {
+    fn roots_after(&self, time: i64) -> BTreeMap<String, Vec<String>> {
         let keys = |person: &Person| -> Vec<String> {
             let keys = person.keys.iter().filter(|key| key.revoked.is_none() && key.not_after.0 > time);
             keys.map(|key| key.fingerprint.clone()).collect()
@@ -169,11 +157,8 @@ impl Proposal {
         let follows = self.accepted.as_ref().is_some_and(|before| before.version == newest.version - 1);
         // A signature by a listed key that has been removed may have completed it.
         let (signed, is_known) = (self.signers(newest), |key: &String| self.people.owner(key).is_some());
-        let falls_short = |rule: &Root| {
-            !roots::has_threshold(rule, &signed)
-                && rule.people.iter().flat_map(|(_, keys)| keys).all(is_known)
-        };
-        let all_are_good = self.signatures(newest).is_some_and(|found| found.bad.is_empty());
+        let falls_short = |rule: &Root| !roots::has_threshold(rule, &signed) && rule.keys().all(is_known);
+        let all_are_good = matches!(self.keyring.root_signers(&self.evidence, newest), Ok((_, 0)));
         let is_unfinished =
             follows && (all_are_good || self.accepted.iter().chain([newest]).any(falls_short));
         newest.version.saturating_add(i64::from(!is_unfinished))
@@ -244,13 +229,16 @@ impl Proposal {
     /// Signs with a key that counts for both the accepted root and this one, or else with one for each.
     pub fn sign(&self, seen: SeenRoot<'_>, ssh_key: Option<&Path>) -> Result<()> {
         let (root, person) = (seen.root, self.person(seen.person)?);
-        let lists =
-            |root: &Root, key: &Key| root.people.iter().any(|(_, keys)| keys.contains(&key.fingerprint));
+        let lists = |root: &Root, key: &Key| root.keys().any(|listed| *listed == key.fingerprint);
         let was_listed = |key: &Key| self.accepted.as_ref().is_some_and(|before| lists(before, key));
-        let (directory, algorithms) =
-            (self.evidence.path("trust/keys").join(&person.id), &self.policy.algorithms);
         let find = |fits: &dyn Fn(&Key) -> bool| {
-            Signer::among(person, person.keys.iter().filter(|key| fits(key)), ssh_key, &directory, algorithms)
+            Signer::among(
+                person,
+                person.keys.iter().filter(|key| fits(key)),
+                ssh_key,
+                &self.evidence,
+                &self.policy.algorithms,
+            )
         };
         let signers = match find(&|key| was_listed(key) && lists(root, key)) {
             Ok(both) => vec![both],
@@ -261,9 +249,8 @@ impl Proposal {
         };
         let (signatures, statement) = (root_directory(root.version), Statement::Root(root.clone()));
         signers.iter().try_for_each(|signer| {
-            signature_file::write(
-                signer,
-                (&self.keyring, algorithms),
+            signer.write(
+                &self.keyring,
                 &self.evidence,
                 &signatures,
                 &signer.file_name("root"),
@@ -284,7 +271,7 @@ impl Proposal {
             let (again, first): (Vec<_>, Vec<_>) =
                 absent.map(|(id, _)| id.clone()).partition(|id| self.has_signed(root, id));
             awaited.extend(first);
-            if ((rule.people.len() - again.len()) as i64) < rule.threshold {
+            if rule.people.len() - again.len() < rule.threshold {
                 awaited.extend(again);
             }
         }
@@ -296,18 +283,13 @@ impl Proposal {
         self.signers(root).keys().filter_map(|key| self.people.owner(key)).any(|(one, _)| one.id == person)
     }
 
-    fn signatures(&self, root: &Root) -> Option<FoundSignatures> {
-        self.keyring.open_all(&self.evidence, &root_directory(root.version), &self.policy.algorithms).ok()
-    }
-
     fn signers(&self, root: &Root) -> Signers {
-        directory::root_signers(&self.signatures(root).unwrap_or_default(), root, &self.keyring)
+        self.keyring.root_signers(&self.evidence, root).unwrap_or_default().0
     }
 
     /// A file that nobody needs would have to be in every clone, unchanged.
     fn refuse_strangers(&self) -> Result<()> {
-        let listed =
-            |path: &str| self.newest.iter().flat_map(|root| &root.files).any(|(known, _)| known == path);
+        let listed = |path: &str| self.newest.iter().any(|root| root.files.contains_key(path));
         match self.files.strangers(&self.people).into_iter().find(|path| !listed(path)) {
             Some(path) => {
                 Err(Failure::failed(format!("trust/{path} is neither the policy nor named by a person.toml"))
@@ -322,7 +304,7 @@ fn unusable(error: DirectoryError) -> Failure {
     let failure = doing("use trust/")(&error);
     match error {
         DirectoryError::NoText { .. } => failure.hint("save it as UTF-8 without a byte order mark"),
-        DirectoryError::Conflict(_) => Failure { kind: failure.kind, ..Failure::from(&error) },
+        DirectoryError::Conflict(_) => Failure { kind: failure.kind, ..error.into() },
         _ => failure,
     }
 }

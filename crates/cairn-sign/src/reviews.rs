@@ -11,19 +11,19 @@ pub use shown::Shown;
 
 use crate::snapshot::Content;
 use cairn_core::failure::Result;
+use cairn_core::name::Name;
 use cairn_core::platform::Platform;
 use cairn_trust::gate::Gate;
 use cairn_trust::judge::Judge;
 use cairn_trust::statement::Entry;
 use cairn_trust::subject::Subject;
-use cairn_trust::{history, judge};
 
 /// One thing that a signature would stand behind.
 pub enum Change<'a> {
     Definition(&'a Subject, Comparison),
     /// A snapshot lists a package differently, although there is no new definition to read.
     Listing {
-        name: String,
+        name: Name,
         platform: Platform,
         what: String,
     },
@@ -38,9 +38,9 @@ impl<'a> Change<'a> {
         )
     }
 
-    pub fn name(&self) -> &str {
+    pub fn name(&self) -> &Name {
         match self {
-            Change::Definition(subject, _) => subject.name.as_str(),
+            Change::Definition(subject, _) => &subject.name,
             Change::Listing { name, .. } => name,
         }
     }
@@ -56,7 +56,7 @@ impl<'a> Change<'a> {
     pub fn title(&self) -> String {
         match self.platform().unless_default() {
             Some(platform) => format!("{} for {platform}", self.name()),
-            None => self.name().to_owned(),
+            None => self.name().to_string(),
         }
     }
 }
@@ -105,27 +105,26 @@ pub fn changes<'a>(
 /// counts even if they lack it, because a vote in the same command can bring it in.
 fn of_snapshot<'a>(gate: &'a Gate, judge: &Judge, next: &[Entry]) -> Vec<Change<'a>> {
     let (platform, last) = (gate.platform(), judge.last_complete());
-    let listing = |name: &str, what: String| Change::Listing { name: name.to_owned(), platform, what };
+    let listing = |name: &Name, what: String| Change::Listing { name: name.clone(), platform, what };
     let mut changes = Vec::new();
     for subject in gate.subjects() {
-        let Some(image) = subject.image else { continue };
-        let entry = judge::entry(&subject.question(image, judge.now));
-        if last.and_then(|last| history::listed(last, &subject.name, platform.as_str())) == Some(&entry) {
+        let Some(entry) = subject.recorded().filter(|entry| last.is_none_or(|last| !last.lists(entry)))
+        else {
             continue;
-        }
+        };
         let comparison = Comparison::of(judge, subject);
         if !comparison.is_released {
             changes.push(Change::Definition(subject, comparison));
         } else if next.contains(&entry) {
-            let what =
-                format!("its definition is unchanged, and it is now listed as {image} {}", entry.version);
+            let what = format!(
+                "its definition is unchanged, and it is now listed as {} {}",
+                entry.image, entry.version
+            );
             changes.push(listing(&entry.name, what));
         }
     }
-    for entry in
-        last.iter().flat_map(|last| &last.entries).filter(|entry| entry.platform == platform.as_str())
-    {
-        if entry.name.parse().ok().and_then(|name| gate.subject(&name)?.image).is_none() {
+    for entry in last.iter().flat_map(|last| last.on(platform)) {
+        if gate.subject(&entry.name).and_then(|subject| subject.image).is_none() {
             changes.push(listing(&entry.name, "REMOVED, so it will have no current image".to_owned()));
         }
     }
@@ -135,8 +134,7 @@ fn of_snapshot<'a>(gate: &'a Gate, judge: &Judge, next: &[Entry]) -> Vec<Change<
 /// The recorded definitions that the person has neither proposed nor reviewed, in build order.
 pub fn unsigned_by<'a>(gate: &'a Gate, person: Option<&str>) -> Vec<&'a Subject> {
     let is_open = |subject: &&Subject| {
-        let tally = &gate.verdict(&subject.name).tally;
-        person.is_none_or(|person| !tally.maintainers.contains(person) && !tally.reviewers.contains(person))
+        person.is_none_or(|person| !gate.verdict(&subject.name).tally.has_opinion(person))
     };
     gate.subjects().iter().filter(|subject| subject.image.is_some()).filter(is_open).collect()
 }
@@ -174,13 +172,11 @@ impl<'a> Opinions<'a> {
 /// Whether the policy needs another proposal of it.
 pub fn lacks_proposal(gate: &Gate, subject: &Subject) -> bool {
     let have = gate.verdict(&subject.name).tally.maintainers.len();
-    gate.judge()
-        .map_or(true, |judge| have < judge.trust.policy.group(subject.name.group()).maintainers as usize)
+    gate.judge().map_or(true, |judge| have < judge.trust.policy.of(&subject.name).maintainers)
 }
 
 /// Whether the policy needs another review of it.
 pub fn lacks_review(gate: &Gate, subject: &Subject) -> bool {
     let have = gate.verdict(&subject.name).tally.reviewers.len();
-    gate.judge()
-        .map_or(true, |judge| have < judge.trust.policy.group(subject.name.group()).reviewers as usize)
+    gate.judge().map_or(true, |judge| have < judge.trust.policy.of(&subject.name).reviewers)
 }

@@ -26,7 +26,6 @@ use cairn_trust::people::Role;
 use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 /// One person at one sitting. What is signed stands in `vote`, `set`, `settle` and `snapshot`.
 pub struct Session<'a> {
@@ -111,7 +110,7 @@ impl<'a> Session<'a> {
         self.write(subject, "review", &Statement::Review(seen.opinion(subject, self.now)?))
     }
 
-    fn signatures(&self, subject: &Subject) -> Result<Arc<FoundSignatures>> {
+    fn signatures(&self, subject: &Subject) -> Result<FoundSignatures> {
         self.trust
             .signatures(&subject.name, &subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))
@@ -121,10 +120,10 @@ impl<'a> Session<'a> {
     fn not_the_author(&self, subject: &Subject) -> Result<()> {
         let found = self.signatures(subject)?;
         let me = &self.signer.person.id;
-        let own = found.signed.iter().any(|signed| {
-            let signer = self.trust.people.owner(&signed.fingerprint).map(|(person, _)| &person.id);
-            matches!(signed.statement, Statement::Maintainer(_)) && signer == Some(me)
-        });
+        let own = found
+            .signed
+            .iter()
+            .any(|one| matches!(one.statement, Statement::Maintainer(_)) && self.trust.people.is_by(one, me));
         match own {
             true => Err(Failure::failed(format!("{me} proposed {} and cannot review it", subject.name))
                 .cause("a definition's author does not count as its reviewer")),

@@ -5,9 +5,10 @@
 //! agent or from the private key file beside the public one.
 
 use crate::{gpg, program};
-use cairn_core::failure::{Failure, Result};
-use cairn_trust::directory::Trust;
-use cairn_trust::envelope::SSH_NAMESPACE;
+use cairn_core::atomic::write_whole;
+use cairn_core::failure::{Failure, Result, doing};
+use cairn_trust::directory::{Evidence, Trust, signature_limit};
+use cairn_trust::envelope::{Keyring, SSH_NAMESPACE};
 use cairn_trust::gate::Gate;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::policy::Algorithms;
@@ -37,24 +38,24 @@ impl<'a> Signer<'a> {
         now: i64,
     ) -> Result<Signer<'a>> {
         let keys = person.keys.iter().filter(|key| key.is_valid(now));
-        let directory = trust.evidence.path("trust/keys").join(&person.id);
-        Signer::among(person, keys, ssh_key, &directory, &trust.policy.algorithms)
+
+        Signer::among(person, keys, ssh_key, &trust.evidence, &trust.policy.algorithms)
     }
 
-    /// Of the `keys` whose secret halves are here, the first that lasts longest. `directory` has their public halves.
+    /// Of the `keys` whose secret halves are here, the first that lasts longest.
     /// Nothing is signed to find out, because each signature may cost a touch.
     pub(crate) fn among(
         person: &'a Person,
         keys: impl Iterator<Item = &'a Key>,
         ssh_key: Option<&Path>,
-        directory: &Path,
+        evidence: &Evidence,
         algorithms: &'a Algorithms,
     ) -> Result<Signer<'a>> {
         let mut keys: Vec<&Key> = keys.collect();
         // podman reads only OpenPGP signatures.
         keys.sort_by_key(|key| (key.kind, std::cmp::Reverse(key.not_after)));
         for key in keys {
-            let public = directory.join(&key.file);
+            let public = evidence.path(&format!("trust/keys/{}/{}", person.id, key.file));
             let ssh = match (key.kind, ssh_key) {
                 (KeyKind::Openpgp, Some(_)) => None,
                 (KeyKind::Openpgp, None) => gpg::find(&key.fingerprint)
@@ -79,17 +80,35 @@ impl<'a> Signer<'a> {
             .hint("gpg --list-secret-keys   or   --ssh-key FILE   or   ssh-add FILE"))
     }
 
-    /// A whole signature file.
-    pub fn sign(&self, statement: &Statement) -> Result<Vec<u8>> {
+    /// Signs a statement into `directory/name`, if every verifier will read it there and count it.
+    pub(crate) fn write(
+        &self,
+        keyring: &Keyring,
+        evidence: &Evidence,
+        directory: &str,
+        name: &str,
+        statement: &Statement,
+    ) -> Result<()> {
+        has_room(evidence, directory, name)?;
+        write_whole(&evidence.path(directory).join(name), &self.sign_for(keyring, statement)?)
+    }
+
+    /// A whole signature file that this keyring accepts. The user's gpg.conf can change what gpg writes, and it is
+    /// better to fail here than at a release.
+    pub(crate) fn sign_for(&self, keyring: &Keyring, statement: &Statement) -> Result<Vec<u8>> {
         let mut bytes = statement.to_bytes();
         match self.key.kind {
-            KeyKind::Openpgp => self.sign_bytes(&bytes),
+            KeyKind::Openpgp => bytes = self.sign_bytes(&bytes)?,
             KeyKind::Ssh => {
                 bytes.push(b'\n');
-                let armor = self.sign_bytes(&bytes)?;
-                bytes.extend(armor);
-                Ok(bytes)
+                bytes.extend(self.sign_bytes(&bytes)?);
             }
+        }
+        let useless = Failure::failed("no verifier would count this signature");
+        match keyring.open(&bytes, "") {
+            Ok(signed) if signed.statement == *statement => Ok(bytes),
+            Ok(_) => Err(useless.cause("it signs different content")),
+            Err(error) => Err(useless.because(&error)),
         }
     }
 
@@ -149,6 +168,17 @@ impl<'a> Signer<'a> {
         gpg.args(["--local-user", &user, "--sign", "--output", "-"]);
         gpg
     }
+}
+
+/// One signature more than verifiers read, and they refuse the whole directory.
+fn has_room(evidence: &Evidence, directory: &str, name: &str) -> Result<()> {
+    let files = evidence.signature_names(directory).map_err(doing(format!("read {directory}")))?;
+    if files.len() < signature_limit(directory) || files.iter().any(|file| file == name) {
+        return Ok(());
+    }
+    Err(Failure::failed(format!("{directory} is full"))
+        .cause(format!("it has {} signatures, and verifiers refuse a directory with more", files.len()))
+        .suggest("verify names those that do not count: remove such files, then sign again"))
 }
 
 /// The secret file beside the public one in `~/.ssh` that has the same key as `public`.

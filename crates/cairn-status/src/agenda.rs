@@ -23,7 +23,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 /// In the order in which they are done.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Duty {
     Resolve,
     Recover,
@@ -51,31 +52,6 @@ impl Duty {
     pub fn is_for_anybody(self) -> bool {
         use Duty::{Join, Pin, Publish, Recover, Repair, Resolve, StepBack};
         matches!(self, Resolve | Recover | Publish | Join | StepBack | Repair | Pin)
-    }
-
-    /// As scripts read it.
-    pub fn name(self) -> &'static str {
-        match self {
-            Duty::Resolve => "resolve",
-            Duty::Recover => "recover",
-            Duty::Publish => "publish",
-            Duty::Join => "join",
-            Duty::ProposeRoot => "propose-root",
-            Duty::SignRoot => "sign-root",
-            Duty::RenewKey => "renew-key",
-            Duty::StepBack => "step-back",
-            Duty::Repair => "repair",
-            Duty::Pin => "pin",
-            Duty::Record => "record",
-            Duty::Replace => "replace",
-            Duty::Rebuild => "rebuild",
-            Duty::Dispute => "dispute",
-            Duty::Settle => "settle",
-            Duty::Propose => "propose",
-            Duty::Review => "review",
-            Duty::Vote => "vote",
-            Duty::Snapshot => "snapshot",
-        }
     }
 }
 
@@ -133,7 +109,7 @@ impl Agenda {
                 Vec::new(),
             ),
             _ => agenda.add(Duty::ProposeRoot, "the first root", joined),
-        }
+        };
         Ok(agenda)
     }
 
@@ -148,7 +124,7 @@ impl Agenda {
                 if let command @ Some(_) = proposal.command_to_record(root) {
                     let text =
                         format!("root {} again, with what was decided since its proposal", root.version);
-                    agenda.tasks.push(Task { people: roots, command, ..Task::new(Duty::ProposeRoot, text) });
+                    agenda.add(Duty::ProposeRoot, text, roots).command = command;
                     return agenda;
                 }
                 let mut awaited = proposal.awaited(root);
@@ -176,12 +152,13 @@ impl Agenda {
             }
             _ if proposal.to_sign().is_err() => {
                 // Proposing signs nothing. `policy sign` comes next, and shows the change.
-                let task =
-                    Task { people: roots, ..Task::new(Duty::ProposeRoot, "a root for the changed trust/") };
-                agenda.tasks.push(Task { command: Some("cairn policy propose".to_owned()), ..task });
+                agenda.add(Duty::ProposeRoot, "a root for the changed trust/", roots).command =
+                    Some("cairn policy propose".to_owned());
                 return agenda;
             }
-            _ => agenda.add(Duty::ProposeRoot, "renewal of the root", roots.clone()),
+            _ => {
+                agenda.add(Duty::ProposeRoot, "renewal of the root", roots.clone());
+            }
         }
         for person in proposal.people.iter().filter(|person| person.last_day().is_some_and(is_due)) {
             // A machine does not read status.
@@ -189,8 +166,7 @@ impl Agenda {
                 true => (format!("renewal of the key of the machine {}", person.id), roots.clone()),
                 false => ("renewal of their key".to_owned(), vec![person.id.clone()]),
             };
-            let command = Some(format!("cairn key renew {}", person.id));
-            agenda.tasks.push(Task { people, command, ..Task::new(Duty::RenewKey, text) });
+            agenda.add(Duty::RenewKey, text, people).command = Some(format!("cairn key renew {}", person.id));
         }
         agenda
     }
@@ -234,7 +210,7 @@ impl Agenda {
             return Ok(());
         }
         let signers = existing.map(|one| one.signers.clone()).unwrap_or_default();
-        let need = judge.trust.policy.snapshot.threshold as usize;
+        let need = judge.trust.policy.snapshot.threshold;
         let is_ending =
             |one: &Deadline| matches!(one.what, Expiring::Snapshot(_)) && one.days_left < expiry::LAST_DAYS;
         let is_last_signature = signers.len() + 1 >= need;
@@ -256,8 +232,9 @@ impl Agenda {
         self.tasks.iter().any(|task| task.duty == duty)
     }
 
-    fn add(&mut self, duty: Duty, text: impl Into<String>, people: Vec<String>) {
+    fn add(&mut self, duty: Duty, text: impl Into<String>, people: Vec<String>) -> &mut Task {
         self.tasks.push(Task { people, ..Task::new(duty, text) });
+        self.tasks.last_mut().expect("it was just added")
     }
 }
 

@@ -29,7 +29,7 @@ impl Impact {
     /// For the packages that were `named`, or else those that have changed.
     pub fn of(workspace: &Workspace, gate: &Gate, named: Vec<Name>) -> Result<Option<Impact>> {
         let (tree, store) = (workspace.tree()?, workspace.store()?);
-        let changed = if named.is_empty() { impact::changed(gate, tree, store) } else { named };
+        let changed = if named.is_empty() { impact::changed(gate, store) } else { named };
         if changed.is_empty() {
             return Ok(None);
         }

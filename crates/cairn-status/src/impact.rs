@@ -2,7 +2,6 @@
 
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::digest::Digest;
-use cairn_core::graph::definition_list;
 use cairn_core::json::Value;
 use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Op, Plan};
@@ -10,10 +9,10 @@ use cairn_core::store::Store;
 use cairn_core::tar::{Reader, Strictness};
 use cairn_core::tree::{Configs, Name, Tree};
 use cairn_trust::gate::Gate;
+use cairn_trust::inputs;
 use cairn_trust::subject::Subject;
-use cairn_trust::{history, inputs};
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{BufReader, Read};
 use std::path::Path;
 
@@ -34,17 +33,17 @@ pub enum Use {
 }
 
 /// Packages whose own files or sources differ from the last snapshot or, without one, from the last build here.
-pub fn changed(gate: &Gate, tree: &Tree, store: &Store) -> Vec<Name> {
+pub fn changed(gate: &Gate, store: &Store) -> Vec<Name> {
     let released = gate.judge().ok().and_then(|judge| Some((&judge.trust.evidence, judge.last_complete()?)));
     let Some((evidence, snapshot)) = released else { return edited(gate, store) };
-    let listed = |name: &Name| history::listed(snapshot, name, gate.platform().as_str());
+    let listed = |name: &Name| snapshot.listed(name, gate.platform().as_str());
     let differs = |subject: &&Subject| {
         let Some(entry) = listed(&subject.name).filter(|entry| entry.definition != subject.definition) else {
             return false;
         };
-        let text = definition_list(&tree.packages[&subject.name], &subject.needs);
-        match inputs::text(evidence, &entry.definition) {
-            Some(old) => inputs::only_changed(&old, &text).is_none(),
+
+        match evidence.text(&entry.definition) {
+            Some(old) => inputs::only_changed(&old, &subject.text).is_none(),
             None => subject
                 .needs
                 .iter()
@@ -73,15 +72,21 @@ fn edited(gate: &Gate, store: &Store) -> Vec<Name> {
     unbuilt.into_iter().map(|subject| subject.name.clone()).collect()
 }
 
-/// The image that this machine got from the current definition.
-pub(crate) fn built_here(store: &Store, subject: &Subject) -> Option<Digest> {
-    Some(BuildRecord::load(store, Origin::Built, &subject.definition).ok()??.image)
+/// What the store has of the current definition, wherever it came from.
+pub(crate) fn records(store: &Store, subject: &Subject) -> impl Iterator<Item = BuildRecord> {
+    let origins = [Origin::Built, Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter();
+    origins.filter_map(|origin| BuildRecord::load(store, origin, &subject.definition).ok()?)
+}
+
+/// This machine's own build of the current definition.
+pub(crate) fn built_here(store: &Store, subject: &Subject) -> Option<BuildRecord> {
+    BuildRecord::load(store, Origin::Built, &subject.definition).ok()?
 }
 
 /// The packages that must be rebuilt after the `changed` ones, in the order of `order`.
 pub fn above(gate: &Gate, tree: &Tree, store: &Store, order: &[Name], changed: &[Name]) -> Vec<(Name, Use)> {
     let configs = Configs::new(tree);
-    let released = gate.judge().ok().and_then(|judge| judge.last_complete());
+
     let mut uses: BTreeMap<&Name, Use> = changed.iter().map(|name| (name, Use::Contains)).collect();
     let mut above = Vec::new();
     for name in order.iter().filter(|name| !changed.contains(name)) {
@@ -98,9 +103,8 @@ pub fn above(gate: &Gate, tree: &Tree, store: &Store, order: &[Name], changed: &
         } else if configs.plan(package).is_some_and(copies_it) {
             Use::Contains
         } else {
-            let before = released
-                .and_then(|snapshot| history::listed(snapshot, name, gate.platform().as_str()))
-                .map(|entry| &entry.image);
+            let before =
+                gate.judge().ok().and_then(|judge| Some(&judge.released(name, gate.platform())?.image));
             match gate
                 .recorded()
                 .get(name)
@@ -164,29 +168,13 @@ fn is_below(path: &str, directory: &str) -> bool {
 fn components(store: &Store, image: &Digest) -> Option<BTreeSet<String>> {
     let mut names = BTreeSet::new();
     for layer in layout::image(store, image).ok()?.layers {
-        let sboms = match store.tree_path(&layer.digest).canonicalize() {
-            Ok(unpacked) => sboms_in_directory(&unpacked.join(SBOMS))?,
-            Err(_) => sboms_in_layer(&store.blob_path(&layer.digest))?,
-        };
-        for bytes in sboms {
+        for bytes in sboms_in_layer(&store.blob_path(&layer.digest))? {
             let sbom = Value::parse(&bytes).ok()?;
             let packages = sbom.get("packages")?.as_array()?.iter();
             names.extend(packages.filter_map(|package| Some(package.get("name")?.as_str()?.to_owned())));
         }
     }
     Some(names)
-}
-
-fn sboms_in_directory(directory: &Path) -> Option<Vec<Vec<u8>>> {
-    // A link in an image must not lead to the host's files.
-    if directory.canonicalize().ok().as_deref() != Some(directory) {
-        return Some(Vec::new());
-    }
-    let files = fs::read_dir(directory).ok()?.flatten();
-    files
-        .filter(|file| file.metadata().is_ok_and(|meta| meta.is_file() && meta.len() <= MAX_BYTES))
-        .map(|file| fs::read(file.path()).ok())
-        .collect()
 }
 
 fn sboms_in_layer(blob: &Path) -> Option<Vec<Vec<u8>>> {

@@ -9,7 +9,6 @@ use cairn_trust::gate::Gate;
 use cairn_trust::pins::{self, Pin};
 use cairn_trust::verdict::Status;
 use cairn_workspace::Workspace;
-use cairn_workspace::trust::SiteOptions;
 use std::collections::BTreeSet;
 
 pub fn tasks(workspace: &Workspace, gate: &Gate) -> Result<Vec<Task>> {
@@ -60,7 +59,7 @@ fn has_successor(workspace: &Workspace, pin: &Pin, platform: Platform) -> bool {
     let current = || {
         let settings = workspace.settings().ok()?;
         let (address, path) = settings.publisher_of(pin.name())?;
-        let publishers = workspace.publishers(&SiteOptions::default(), Download::Never).ok()?;
+        let publishers = workspace.publishers(Download::Never).ok()?;
         // Any trouble with the publishers has been reported already.
         let publishers = Publishers { report: &|_: &str| {}, ..publishers };
         let gate = publishers.gate(address, settings.publishers[address]).ok()??;

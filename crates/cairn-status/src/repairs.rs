@@ -175,8 +175,8 @@ fn commit_of_root(root: &Path, known: KnownRoot) -> Option<String> {
 /// A task if so many people were deleted from `trust/keys` that no next root can be signed.
 pub fn lost_people(workspace: &Workspace, proposal: &Proposal) -> Option<Task> {
     let root = proposal.accepted.as_ref()?;
-    let left = root.people.iter().filter(|(id, _)| proposal.people.get(id).is_some()).count();
-    if left as i64 >= root.threshold {
+    let left = root.people.keys().filter(|id| proposal.people.get(id).is_some()).count();
+    if left >= root.threshold {
         return None;
     }
     let text = format!("the return of the people of root {} to trust/keys", root.version);
@@ -212,7 +212,7 @@ pub fn undo_steps_back(workspace: &Workspace, gate: &Gate, agenda: &mut Agenda) 
         let (name, gate) = (task.package.as_ref()?, gate.on(task.platform?));
         let subject = gate.subject(name)?;
         let last = Release::all(judge, subject).into_iter().next()?;
-        if !last.was_read(judge, subject) || judge.withdrawal(last.image).is_some() {
+        if !last.was_read(judge, subject) || judge.names_withdrawn(last.image) {
             return None;
         }
         let side = if gate.platform() == workspace.platform() { workspace } else { &other };

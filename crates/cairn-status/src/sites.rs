@@ -4,8 +4,7 @@ mod examine;
 
 use super::{Overview, StatusOptions};
 use crate::agenda::{Duty, Task, build_command, cairn};
-use crate::impact::built_here;
-use cairn_build::record::{BuildRecord, Origin};
+use crate::impact::{built_here, records};
 use cairn_client::publishers::Download;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::platform::Platform;
@@ -65,8 +64,7 @@ impl Sites {
     pub fn download(workspace: &Workspace, gate: &Gate, options: &StatusOptions<'_>) -> Result<Sites> {
         let (Ok(judge), store) = (gate.judge(), workspace.store()?) else { return Ok(Sites::default()) };
         let read = |place: String, must_answer: bool| {
-            let bundle =
-                evidence::download(store, &place, None, workspace.ui()).map_err(|why| why.to_string());
+            let bundle = evidence::download(store, &place, None, workspace.ui());
             let parse = |bytes: Vec<u8>| {
                 Bundle::parse(&bytes).map(Arc::new).ok_or("its evidence is damaged".to_owned())
             };
@@ -80,7 +78,7 @@ impl Sites {
             let named = SiteOptions { from: options.sites.to_vec(), root: None }.places(&[]);
             sites.extend(named.into_iter().map(|place| read(place, true)));
         } else if !options.offline && judge.last_complete().is_some() && !is_placeholder(address) {
-            let mut publishers = workspace.publishers(&SiteOptions::default(), Download::Required)?;
+            let mut publishers = workspace.publishers(Download::Required)?;
             publishers.mirrors.clear();
             let mut answers = publishers.places(address).into_iter().map(|place| read(place, false));
             sites.extend(match answers.next() {
@@ -206,18 +204,15 @@ impl Sites {
         tasks.extend(obstacles.into_iter().map(|text| Task::new(Duty::Publish, text)));
         for (place, finding) in findings {
             let place = redact(place);
+            let mut task = |text| tasks.push(Task::new(Duty::Publish, text));
             match finding {
                 Finding::Current(_) | Finding::Behind => {}
                 Finding::Note(what) => notes.push(format!("{place} {what}")),
                 Finding::Waiting(why) => notes.push(format!("Do not update {place} yet: {why}.")),
-                Finding::Damaged(why) => {
-                    tasks.push(Task::new(Duty::Publish, format!("a check of {place}: {why}")))
-                }
-                Finding::Stale(why) => {
-                    tasks.push(Task::new(Duty::Publish, format!("an update of {place}{how}: {why}")))
-                }
+                Finding::Damaged(why) => task(format!("a check of {place}: {why}")),
+                Finding::Stale(why) => task(format!("an update of {place}{how}: {why}")),
                 Finding::Diverged(why) => {
-                    tasks.push(Task::new(Duty::Publish, format!("a check of {place}: {}", why.what)));
+                    task(format!("a check of {place}: {}", why.what));
                     notes.extend(
                         why.hints.iter().map(|hint| format!("{place}: {}", workspace.scope().render(hint))),
                     );
@@ -269,17 +264,14 @@ fn missing_build(workspace: &Workspace, gate: &Gate) -> Result<Option<String>> {
     let trusted = receipt::trusted(gate).into_iter().filter_map(|(name, _)| gate.subject(name));
     let is_missing = |subject: &&Subject| {
         !has_image(store, subject)
-            && built_here(store, subject).is_none_or(|built| Some(built) == subject.image)
+            && built_here(store, subject).is_none_or(|built| Some(built.image) == subject.image)
     };
     Ok(build_command(gate, &trusted.filter(is_missing).collect::<Vec<_>>()))
 }
 
 /// Whether the store has the recorded image, wherever it came from.
 fn has_image(store: &Store, subject: &Subject) -> bool {
-    let record = |origin| BuildRecord::load(store, origin, &subject.definition).ok().flatten();
-    let mut records =
-        [Origin::Built, Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter().filter_map(record);
-    records.any(|record| Some(record.image) == subject.image && store.has_blob(&record.image))
+    records(store, subject).any(|record| Some(record.image) == subject.image && store.has_blob(&record.image))
 }
 
 /// Whether an address is under a name that RFC 2606 reserves, so that there is no site to ask.

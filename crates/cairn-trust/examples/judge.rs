@@ -11,8 +11,8 @@ use cairn_core::digest::Digest;
 use cairn_core::text::visible_line;
 use cairn_trust::directory::{Evidence, KnownRoot};
 use cairn_trust::judge::Judge;
-use cairn_trust::quorum::Question;
 use cairn_trust::roots::SeenSnapshot;
+use cairn_trust::statement::Entry;
 use std::error::Error;
 use std::io::BufRead;
 use std::path::Path;
@@ -36,14 +36,12 @@ fn judge(line: &str) -> Result<Vec<String>> {
         return Err("nine words are needed".into());
     };
     let now = now.parse()?;
-    let question = Question {
+    let question = Entry {
         name: name.parse()?,
         version: (*version).to_owned(),
         definition: definition.parse()?,
         image: image.parse()?,
         platform: (*platform).to_owned(),
-        now,
-        named: Vec::new(),
     };
     let known = remembered(root)?.map(|(version, digest)| KnownRoot { version, digest });
     let seen = remembered(seen)?.map(|(number, digest)| SeenSnapshot { number, digest });

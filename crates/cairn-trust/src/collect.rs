@@ -4,11 +4,10 @@ use crate::bundle::{self, Bundle, DROPPED};
 use crate::directory::{self, DirectoryError, Evidence, Trust};
 use crate::envelope::MAX_FILE;
 use crate::gate::Gate;
-use crate::inputs;
 use crate::judge::Judge;
-use crate::witness;
+use crate::{inputs, witness};
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::failure::{Result, doing};
 use std::sync::Arc;
 
 /// Everything that a client without the tree needs.
@@ -33,9 +32,9 @@ pub fn bundle(gate: &Gate) -> Result<Bundle> {
 /// force. The tree's gate has followed the pins, and the bundle carries what it found.
 pub fn publication(gate: &Gate) -> Result<(Arc<Bundle>, Gate)> {
     let (judge, bundle) = (gate.judge()?, Arc::new(bundle(gate)?));
-    let seen = judge.fresh.as_ref().ok().map(|(_, seen)| *seen);
+    let seen = judge.fresh.as_ref().ok().map(|one| one.seen);
     let client = Judge::open(&Evidence::Bundle(bundle.clone()), Some(judge.trust.known), seen, judge.now);
-    Ok((bundle, Gate::preview(client.map_err(|error| Failure::from(&error))?)))
+    Ok((bundle, Gate::preview(client?)))
 }
 
 fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
@@ -59,9 +58,9 @@ fn files(trust: &Trust) -> std::result::Result<Bundle, DirectoryError> {
         }
     }
     for definition in evidence.names(inputs::DIRECTORY)?.iter().filter_map(|hex| Digest::from_hex(hex).ok()) {
-        bundle.files.extend(
-            inputs::text(evidence, &definition).map(|text| (inputs::path(&definition), text.into_bytes())),
-        );
+        bundle
+            .files
+            .extend(evidence.text(&definition).map(|text| (inputs::path(&definition), text.into_bytes())));
     }
     Ok(bundle)
 }

@@ -1,12 +1,10 @@
 //! What quorums have released or ended, as the lines that a later root keeps in [`crate::past`].
 
 use crate::directory::{Evidence, Trust, TrustFiles};
-use crate::freshness::Stale;
-use crate::history::History;
+use crate::freshness::{self, Stale};
 use crate::past::{self, Past};
-use crate::quorum::{self, Question};
-use crate::statement::{Root, Statement};
-use crate::{Fault, withdrawals};
+use crate::statement::{Entry, Root, Settlement, Statement};
+use crate::{Fault, quorum, withdrawals};
 use cairn_core::digest::Digest;
 
 /// Every decision, counted by this root and its files, whoever has signed them.
@@ -14,15 +12,22 @@ pub fn under(evidence: &Evidence, root: &Root, files: TrustFiles, now: i64) -> R
     let trust = Trust::unchecked(evidence, (root.clone(), Digest::of(b"")), files);
     let trust = trust.and_then(Trust::with_signatures).map_err(Fault::new)?;
     let mut lines = trust.past.0.clone();
-    lines.extend(History::of(&trust)?.0.iter().map(|(_, seen)| past::released(*seen)));
-    let ended = withdrawals::ended(&trust.withdrawals, trust.rules());
+    lines.extend(freshness::releases(&trust)?.iter().map(|one| past::released(one.seen)));
+    let ended = withdrawals::ended(&trust);
     lines.extend(ended.into_iter().map(|(withdrawal, image)| past::reinstated(withdrawal, image)));
     for (definition, name) in trust.definitions.keys() {
         let all = &trust.about(name, *definition)?.signed;
         for signed in all {
             let Statement::Settlement(said) = &signed.statement else { continue };
-            let question = Question::new(name, "", *definition, &said.platform, said.image, now);
-            let ended = quorum::settled(&question, all, trust.rules(), said.settles.clone());
+            let Settlement { platform, image, .. } = said.clone();
+            let question = Entry {
+                name: name.clone(),
+                version: String::new(),
+                definition: *definition,
+                platform,
+                image,
+            };
+            let ended = quorum::count(&question, all, trust.rules(now)).settled;
             // A line feed in a name would add a line of the settler's choice.
             let names = ended.iter().filter(|name| !name.contains('\n'));
             lines.extend(names.map(|name| past::settled(*definition, said.image, name)));

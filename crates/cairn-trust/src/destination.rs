@@ -2,20 +2,13 @@
 //! tree must carry on from there. Only signed files decide that.
 
 use crate::bundle::Bundle;
-use crate::collect;
 use crate::directory::{self, Evidence, KnownRoot, Trust};
-use crate::expiry;
-use crate::freshness::Candidate;
+use crate::freshness::{self, Candidate};
 use crate::gate::Gate;
-use crate::history::History;
-use crate::inputs;
 use crate::judge::Judge;
 use crate::people::Key;
-use crate::quorum::Question;
-use crate::roots::SeenSnapshot;
 use crate::statement::{Entry, Statement};
-use crate::verdict::Status;
-use cairn_core::atomic::write_whole;
+use crate::{collect, expiry};
 use cairn_core::date::DAY;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -24,33 +17,14 @@ use cairn_core::tree::Name;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare
-/// two publications, and gives no permit.
-pub struct ClientView(Gate);
-
-impl ClientView {
-    /// Fails if the publication lacks the root that `tree` has accepted.
-    pub fn open(published: &Evidence, tree: &Judge) -> Result<ClientView> {
-        let judge = Judge::open(published, Some(tree.trust.known), None, tree.now);
-        Ok(ClientView(Gate::preview(judge.map_err(|error| Failure::from(&error))?)))
-    }
-
-    pub fn judge(&self) -> Result<&Judge> {
-        self.0.judge()
-    }
-
-    /// The images of the last release.
-    pub fn images(&self, platform: Platform) -> &BTreeMap<Name, Digest> {
-        self.0.on(platform).recorded()
-    }
-
-    pub fn status(&self, platform: Platform, name: &Name, image: Digest) -> Status {
-        self.0.on(platform).verdict_on(name, image).status()
-    }
+/// two publications, and gives no permit. Fails if the publication lacks the root that `tree` has accepted.
+pub fn client_view(published: &Evidence, tree: &Judge) -> Result<Gate> {
+    Ok(Gate::preview(Judge::open(published, Some(tree.trust.known), None, tree.now)?))
 }
 
 /// Fails if the tree's root does not follow from the published one, or if the tree is older than the publication.
 pub fn check(published: &Evidence, gate: &Gate) -> Result<()> {
-    let roots = roots(published);
+    let roots = directory::readable_roots(published).unwrap_or_default();
     let Some(first) = roots.first() else { return Ok(()) };
     let judge = gate.judge().map_err(|_| foreign(first).cause("the tree has no signers"))?;
     let shared = roots.iter().rfind(|root| root.version <= judge.trust.known.version).unwrap_or(first);
@@ -101,12 +75,8 @@ pub fn unserved(gate: &Gate) -> Vec<(Name, Platform)> {
     let release = gate.judge().ok().and_then(|judge| judge.last_complete());
     let mut packages = Vec::new();
     for side in gate.platforms() {
-        let entries = release
-            .iter()
-            .flat_map(|one| &one.entries)
-            .filter(|one| one.platform == side.platform().as_str());
-        let released: BTreeMap<Name, Digest> =
-            entries.filter_map(|one| Some((one.name.parse().ok()?, one.image))).collect();
+        let entries = release.iter().flat_map(|one| one.on(side.platform()));
+        let released: BTreeMap<Name, Digest> = entries.map(|one| (one.name.clone(), one.image)).collect();
         let failing =
             released.iter().filter(|(name, image)| !side.verdict_on(name, **image).status().keeps_votes());
         let unlisted = side.recorded().iter().filter(|(name, _)| !released.contains_key(*name));
@@ -194,7 +164,10 @@ fn keeps_images(before: &Gate, after: &Gate, ours: &Gate) -> bool {
 
 /// The destination may still have an earlier root. [`check`] makes sure that the tree's follows from it.
 fn open(published: &Evidence, tree: &Judge) -> Option<Judge> {
-    let root = roots(published).into_iter().rfind(|root| root.version <= tree.trust.known.version)?;
+    let root = directory::readable_roots(published)
+        .unwrap_or_default()
+        .into_iter()
+        .rfind(|root| root.version <= tree.trust.known.version)?;
     Judge::open(published, Some(root), None, tree.now).ok()
 }
 
@@ -207,7 +180,7 @@ fn can_wait(theirs: &Gate, ours: &Gate) -> Option<bool> {
     let mut keys = site.trust.people.iter().flat_map(|person| &person.keys).filter(|key| counts(key));
     let keeps_keys =
         keys.all(|key| tree.trust.people.owner(&key.fingerprint).is_some_and(|(_, key)| counts(key)));
-    let released = site.history().ok()?.snapshots().flat_map(|one| &one.entries);
+    let released = site.history.as_ref().ok()?.iter().flat_map(|one| &one.snapshot.entries);
     let news = Vec::from_iter(released.filter(|entry| is_news(entry, theirs, ours).unwrap_or(true)));
     // The tree also calls an image disputed if its line in digests/ is out of date, which no client would learn.
     let has_news = !news.is_empty() && {
@@ -220,8 +193,7 @@ fn can_wait(theirs: &Gate, ours: &Gate) -> Option<bool> {
 /// Whether the site's snapshot or root is about to expire, and the tree has a later one.
 fn needs_renewal(site: &Judge, tree: &Judge) -> Option<bool> {
     let (snapshot, policy, root) = (site.snapshot().ok()?, &site.trust.policy, &site.trust.root);
-    let is_enough =
-        |one: &&Candidate| one.is_complete || one.signers.len() >= policy.snapshot.threshold as usize;
+    let is_enough = |one: &&Candidate| one.is_complete || one.signers.len() >= policy.snapshot.threshold;
     let has_snapshot = tree.recent.iter().filter(is_enough).any(|one| one.seen.number > snapshot.number);
     Some(
         has_snapshot && expiry::of_snapshot(snapshot, policy, site.now).days_left < expiry::LAST_DAYS
@@ -233,37 +205,31 @@ fn needs_renewal(site: &Judge, tree: &Judge) -> Option<bool> {
 /// later definition that gives the same image. If it concerns the destination, the input at fault is an entry there.
 fn is_news(entry: &Entry, theirs: &Gate, ours: &Gate) -> Option<bool> {
     let (tree, platform) = (ours.judge().ok()?, entry.platform.parse().ok()?);
-    let question = Question::about(entry, tree.now)?;
-    let verdict = |gate: &Gate| gate.on(platform).verdict_on(&question.name, entry.image);
+
+    let verdict = |gate: &Gate| gate.on(platform).verdict_on(&entry.name, entry.image);
     if !verdict(ours).status().is_rejected() || verdict(theirs).status().is_rejected() {
         return Some(false);
     }
     Some(
         !verdict(ours).is_inherited()
-            || tree.withdrawal(entry.image).is_some()
+            || tree.names_withdrawn(entry.image)
             || ours.has_rejected_pin(&entry.definition)
-            || !tree.disputed(&question).ok()?.is_empty(),
+            || !tree.disputed(entry).ok()?.is_empty(),
     )
-}
-
-fn roots(evidence: &Evidence) -> Vec<KnownRoot> {
-    let known =
-        |version| Some(KnownRoot { version, digest: directory::read_root(evidence, version).ok()?.1 });
-    directory::root_versions(evidence).unwrap_or_default().into_iter().filter_map(known).collect()
 }
 
 /// The number of their newest complete snapshot, unless the tree has it or a later one.
 fn lacking_snapshot(theirs: Trust, judge: &Judge) -> Option<i64> {
     let theirs = &theirs.with_signatures().ok()?;
-    let (snapshot, seen) = History::of(theirs).ok()?.newest()?.clone();
-    let is_as_new = |(_, ours): &(_, SeenSnapshot)| *ours == seen || ours.number > seen.number;
+    let Candidate { snapshot, seen, .. } = freshness::releases(theirs).ok()?.pop()?;
+    let is_as_new = |ours: &Candidate| ours.seen == seen || ours.seen.number > seen.number;
     // After a revocation it may no longer be complete in the tree, although every signature is there.
     let statement = Statement::Snapshot(snapshot);
     let keys = |trust: &Trust| -> BTreeSet<String> {
         let signed = trust.snapshot(seen.number).unwrap_or_default().signed.into_iter();
         signed.filter(|one| one.statement == statement).map(|one| one.fingerprint).collect()
     };
-    let has_it = judge.history().ok().and_then(History::newest).is_some_and(is_as_new)
+    let has_it = judge.history.iter().flatten().next_back().is_some_and(is_as_new)
         || keys(theirs).is_subset(&keys(&judge.trust));
     (!has_it).then_some(seen.number)
 }

@@ -102,7 +102,7 @@ pub fn below<'a>(gate: &'a Gate, names: impl IntoIterator<Item = &'a Name>) -> V
         let verdict = gate.verdict(name);
         let mut times: Vec<i64> = verdict.tally.votes.iter().map(|vote| vote.said.timestamp).collect();
         times.sort_unstable();
-        let spare = times.len().checked_sub(policy.group(name.group()).reproducers as usize)?;
+        let spare = times.len().checked_sub(policy.of(name).reproducers)?;
         Some((*times.get(spare)?, name.clone()))
     });
     if let Some((signed, name)) = oldest_needed.min() {

@@ -1,14 +1,7 @@
 //! The texts of definitions, and how two of them differ.
 
-use crate::directory::Evidence;
-use cairn_core::digest::Digest;
 use cairn_core::name::Name;
 pub use cairn_rules::inputs::*;
-
-/// The text, if it is there and has this hash.
-pub fn text(evidence: &Evidence, definition: &Digest) -> Option<String> {
-    evidence.text(definition)
-}
 
 /// The inputs whose images differ, if the two texts differ in nothing else.
 pub fn only_changed(old: &str, new: &str) -> Option<Vec<Name>> {

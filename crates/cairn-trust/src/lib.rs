@@ -15,13 +15,7 @@ pub mod policy;
 pub mod subject;
 
 pub use cairn_evidence::{
-    answer, bundle, client, directory, envelope, gate, index, judge, pins, publisher, statement, trust_state,
-    upgrade, witness,
+    answer, bundle, client, directory, envelope, gate, index, judge, pins, publisher, state_files, statement,
+    trust_state, upgrade, witness,
 };
 pub use cairn_rules::{Fault, freshness, past, people, quorum, roots, toml, verdict, withdrawals};
-
-/// What was released.
-pub mod history {
-    pub use cairn_evidence::upgrade::drops;
-    pub use cairn_rules::history::*;
-}

@@ -84,19 +84,14 @@ fn run(seeds: &[Vec<u8>], body: impl Fn(&[u8])) {
 
 fn snapshot() -> Statement {
     let entry = |name: &str| Entry {
-        name: name.into(),
+        name: name.parse().expect("a name"),
         version: "1.3 <&>\u{2028}".into(),
         definition: Digest::of(b"definition"),
         platform: "linux/amd64".into(),
         image: Digest::of(b"image"),
     };
     let entries = vec![entry("core/xz"), entry("core/zlib")];
-    let objections = vec![Objection::Dissent {
-        definition: Digest::of(b"definition"),
-        platform: "linux/amd64".into(),
-        person: "dan".into(),
-        statement: Digest::of(b"statement"),
-    }];
+    let objections = [Objection::dissent(&entries[0], "dan", Digest::of(b"statement"))].into();
     Statement::Snapshot(Snapshot { number: 3, created: NOW, expires: NOW + 9, entries, objections })
 }
 
@@ -105,8 +100,8 @@ fn root() -> Statement {
         version: 2,
         expires: NOW,
         threshold: 1,
-        people: vec![("ada".into(), vec!["00".into()]), ("bob".into(), vec!["11".into()])],
-        files: vec![("policy.toml".into(), Digest::of(b"policy"))],
+        people: [("ada".into(), vec!["00".into()]), ("bob".into(), vec!["11".into()])].into(),
+        files: [("policy.toml".into(), Digest::of(b"policy"))].into(),
     })
 }
 

@@ -6,7 +6,7 @@ mod support;
 use cairn_core::digest::Digest;
 use cairn_core::layout::tag;
 use cairn_trust::people::{People, Person};
-use cairn_trust::quorum::{Dissent, Rules, Signed, decide, objections};
+use cairn_trust::quorum::{self, Dissent, Signed};
 use cairn_trust::statement::{Host, Opinion, Reproducer, Reproduction, Statement};
 use support::*;
 
@@ -103,8 +103,8 @@ fn roots_are_shown_what_they_settle() {
         [vote(0), other_image(30), dispute(40, NOW - 5), other_image(77), dispute(0, NOW + 90 * 86_400)];
     let people = people();
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
-    let raised = objections(&question(), &all, rules);
+    let rules = rules(&policy, &people);
+    let raised = quorum::count(&question(), &all, rules).objections;
     let names: Vec<String> = raised.iter().map(Dissent::name).collect();
     assert_eq!(names, [format!("p3 {}", all[1].digest), format!("p4 {}", all[2].digest)]);
     let shown: Vec<String> = raised.iter().map(ToString::to_string).collect();
@@ -147,7 +147,7 @@ fn an_author_does_not_review_his_own_work() {
         vote(0),
         vote(20),
     ];
-    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
+    let rules = rules(&policy, &people);
     let refusal = refused(decide(&question(), &own, rules), "0 of 1 reviewers");
     assert!(
         refusal
@@ -165,10 +165,10 @@ fn an_author_does_not_review_his_own_work() {
 fn a_signature_about_something_else_is_no_vote() {
     type Change = fn(&mut Reproduction);
     let changed: [(&str, Change); 6] = [
-        ("definition", |r| r.definition = Digest::of(b"another")),
-        ("platform", |r| r.platform = "linux/arm64".into()),
-        ("name", |r| r.name = "core/xz".into()),
-        ("version", |r| r.version = "1.2".into()),
+        ("definition", |r| r.entry.definition = Digest::of(b"another")),
+        ("platform", |r| r.entry.platform = "linux/arm64".into()),
+        ("name", |r| r.entry.name = "core/xz".parse().expect("a name")),
+        ("version", |r| r.entry.version = "1.2".into()),
         ("reference", |r| r.reference = "evil.example/cairn/core/zlib:1.3".into()),
         ("tag", |r| r.reference = "r.example/cairn/core/zlib:1.2".into()),
     ];
@@ -209,7 +209,7 @@ fn a_key_counts_from_its_first_day_and_until_before_its_last() {
     let all = people().iter().filter(|p| p.id != "p2").cloned().chain([short]).collect::<Vec<_>>();
     let people = People::new(all).expect("nobody shares a key");
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
+    let rules = rules(&policy, &people);
     for (timestamp, counts) in
         [(NOW - 4 * day - 1, false), (NOW - 4 * day, true), (NOW - 2 * day - 1, true), (NOW - 2 * day, false)]
     {
@@ -223,9 +223,10 @@ fn a_key_counts_from_its_first_day_and_until_before_its_last() {
 fn an_opinion_on_something_else_does_not_count() {
     let people = people();
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
+    let rules = rules(&policy, &people);
     type Change = fn(&mut Opinion);
-    let changes: [Change; 2] = [|o| o.name = "core/xz".into(), |o| o.definition = Digest::of(b"another")];
+    let changes: [Change; 2] =
+        [|o| o.name = "core/xz".parse().expect("a name"), |o| o.definition = Digest::of(b"another")];
     for change in changes {
         let mut other = opinion();
         change(&mut other);
@@ -254,7 +255,7 @@ fn a_revoked_key_counts_for_nothing_it_ever_signed() {
     let all = people().iter().filter(|p| p.id != "p2").cloned().chain([revoked]).collect::<Vec<_>>();
     let people = People::new(all).expect("nobody shares a key");
     let policy = policy(TWO, &people);
-    let rules = Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 };
+    let rules = rules(&policy, &people);
     let votes: Vec<_> = read_by_two().into_iter().chain([vote(0), vote(20)]).collect();
     refused(decide(&question(), &votes, rules), "1 of 2 reproducers");
     let alarm: Vec<_> = read_by_two().into_iter().chain([vote(0), vote(10), other_image(20)]).collect();

@@ -7,11 +7,11 @@ mod support;
 
 use cairn_core::digest::Digest;
 use cairn_trust::people::{People, Person};
-use cairn_trust::quorum::{Rules, Signed, decide};
-use cairn_trust::statement::{Host, Opinion, Reproducer, Reproduction, Statement};
+use cairn_trust::quorum::{Rules, Signed};
+use cairn_trust::statement::{Entry, Host, Opinion, Reproducer, Reproduction, Statement};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
-use support::{NOW, dispute, fingerprint, policy, question, said, settle, signed};
+use support::{NOW, decide, dispute, fingerprint, policy, question, said, settle, signed};
 
 const DAY: i64 = 86_400;
 
@@ -97,7 +97,7 @@ fn sign(all: &[Said]) -> Vec<Signed> {
     for (index, one) in all.iter().enumerate() {
         let (key, at) = (one.person * 10 + one.key, time(one, index));
         let opinion =
-            || Opinion { name: "core/zlib".into(), definition: Digest::of(b"definition"), timestamp: at };
+            || Opinion { name: question().name, definition: Digest::of(b"definition"), timestamp: at };
         done.push(match &one.what {
             What::Built { right, facts, machine } => {
                 let host = Host {
@@ -110,7 +110,13 @@ fn sign(all: &[Said]) -> Vec<Signed> {
                 let role = if *machine { Reproducer::Machine } else { Reproducer::Person };
                 signed(
                     key,
-                    Statement::Reproduction(Reproduction { image, host, role, timestamp: at, ..said() }),
+                    Statement::Reproduction(Reproduction {
+                        entry: Entry { image, ..question() },
+                        host,
+                        role,
+                        timestamp: at,
+                        ..said()
+                    }),
                 )
             }
             What::Disputed => dispute(key, at),
@@ -231,7 +237,7 @@ proptest! {
             let by = turn.index(signed.len());
             signed.rotate_left(by);
         }
-        let rules = Rules { policy: &policy, people: &registered, past: &Default::default(), root_threshold };
+        let rules = Rules { root_threshold, ..support::rules(&policy, &registered) };
         let answer = decide(&question(), &signed, rules);
         prop_assert_eq!(answer.is_ok(), holds(&people, &all, &need, root_threshold), "{:?}", answer);
     }

@@ -1,4 +1,4 @@
-//! An engine on the workspace, and all that must be fetched before it builds.
+//! An engine on the workspace.
 
 mod cross;
 mod stand_ins;
@@ -10,13 +10,13 @@ use crate::estimate::{Estimator, Tasks};
 use cairn_build::drivers::Foreign;
 use cairn_build::record::BuildRecord;
 use cairn_build::request::Circumstances;
-use cairn_build::{Engine, Event, Options, gc};
+use cairn_build::{Engine, Options, gc};
 use cairn_core::failure::{Failure, Result};
 use cairn_core::parallel;
 use cairn_core::store::Freed;
 use cairn_core::tree::application::records;
-use cairn_core::tree::{Name, Package, Tree};
-use std::path::{Path, PathBuf};
+use cairn_core::tree::{Name, Tree};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 /// Without `--cpus`, commands see at least this many.
@@ -97,7 +97,7 @@ impl Workspace {
         let mut engine = self.engine(&BuildOptions { engine: foreign, cpus, ..BuildOptions::ONLINE })?;
         let targets = [record.name.clone()];
         (engine.options.rebuild, engine.targets) = (true, targets.clone().into());
-        self.fetch(&engine, &targets, false)?;
+        self.supplier(false).fetch(&engine, &targets)?;
         match engine.build(&targets) {
             Ok(_) | Err(cairn_build::Error::DigestDiffers(_)) => Ok(()),
             Err(error) => Err(error.into()),
@@ -144,75 +144,6 @@ impl Workspace {
         Ok((names, tasks))
     }
 
-    /// Judges and fetches the images that `targets` pin, and what their lock files name. Returns the packages of the
-    /// user's own tree whose images an application pins, and which are yet to be built.
-    pub fn provide_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<Vec<Name>> {
-        let has_pins = tree.packages.values().any(|package| {
-            package.application.is_some() || package.pins().count() > package.cross_inputs().count()
-        });
-        if has_pins && !self.options.is_second_build {
-            for package in tree.packages.values().filter(|package| package.application.is_some()) {
-                // A full or read-only disk is reported by whatever needs the space, and a finished image needs none.
-                let _ = gc::pins::remember(self.store()?, Path::new(&package.recipe.path));
-            }
-            return self.fetch_pins(tree, targets, offline);
-        }
-        Ok(Vec::new())
-    }
-
-    /// Gets the images that `targets` need and that this engine does not build.
-    pub fn provide_images(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
-        self.provide_cross_inputs(engine, targets, offline)?;
-        let unbuilt = self.provide_pins(&engine.tree, targets, offline)?;
-        // `--no-cache`, `--update` and the like are about the application alone.
-        let options = BuildOptions {
-            jobs: Some(engine.options.jobs),
-            cpus: (!engine.options.idle_cpus).then_some(engine.options.circumstances.cpus),
-            twins: engine.options.twins.is_some(),
-            offline,
-            ..BuildOptions::ONLINE
-        };
-        self.build_own(&unbuilt, &options)
-    }
-
-    /// Gets all images and sources, and checks that there is room, before hours of compiling.
-    pub fn fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
-        self.provide_images(engine, targets, offline)?;
-        let left = engine.unfinished(targets)?;
-        self.require_room(engine, &left)?;
-        let left = lacking_sources(engine, &left);
-        self.download(engine, &left, offline).inspect_err(|_| {
-            for package in &left {
-                if package.needs.sources.keys().any(|sum| engine.store.open_source(sum).is_err()) {
-                    engine
-                        .progress
-                        .event(&Event::PackageFailed { package: package.name.clone(), reason: None });
-                }
-            }
-        })
-    }
-
-    /// The same for a command that continues after a failure: what is lacking is only announced.
-    pub fn try_fetch(&self, engine: &Engine, targets: &[Name], offline: bool) -> Result<()> {
-        self.provide_images(engine, targets, offline)?;
-        let left = engine.unfinished(targets)?;
-        if let Err(failure) = self.require_room(engine, &left) {
-            self.ui.warn(&failure.line());
-        }
-        if let Err(failure) = self.download(engine, &lacking_sources(engine, &left), offline) {
-            self.ui.note(&failure.line());
-        }
-        Ok(())
-    }
-
-    /// Downloads the sources of these packages that the store lacks.
-    pub fn download(&self, engine: &Engine, packages: &[&Package], offline: bool) -> Result<()> {
-        self.sources(offline)?.ready(packages.iter().copied(), |package, location, bytes, total| {
-            let (package, location) = (package.clone(), location.to_string());
-            engine.progress.event(&Event::Fetch { package, location, bytes, total });
-        })
-    }
-
     /// Removes what no tree needs. That takes the only handle of the store, so it closes the workspace.
     pub fn collect_garbage(self, policy: &gc::Retention) -> Result<Freed> {
         let (engine, root, ui) =
@@ -220,23 +151,4 @@ impl Workspace {
         drop(self);
         gc::collect(engine, &root, policy, &*ui)
     }
-}
-
-/// Whether some steps of `name`, which is one of the unfinished packages `left`, are done.
-pub(crate) fn is_begun(engine: &Engine, name: &Name, left: &[Name]) -> bool {
-    // `look` walks all that is below a package, so it is called only for those that could start now.
-    engine.reuses(name)
-        && !engine.tree.packages[name].dependencies().iter().any(|need| left.contains(need))
-        && engine.look(name, None).is_ok_and(|part| part.steps.iter().any(|step| step.seconds.is_some()))
-}
-
-/// Those of the unfinished packages `left` that lack a source. One that was begun has what it needs.
-fn lacking_sources<'a>(engine: &'a Engine, left: &[Name]) -> Vec<&'a Package> {
-    let lacks_source = |name: &Name| {
-        engine.tree.packages[name].needs.sources.keys().any(|sum| !engine.store.source_path(sum).exists())
-    };
-    left.iter()
-        .filter(|name| lacks_source(name) && !is_begun(engine, name, left))
-        .map(|name| &engine.tree.packages[name])
-        .collect()
 }

@@ -9,7 +9,8 @@
 //! | [`selection`] | whether the command is about an application |
 //! | [`names`] | the packages that arguments name |
 //! | [`sources`] | the fetcher |
-//! | `build` | an engine, and all that must be fetched for it |
+//! | `build` | an engine |
+//! | `supply` | the [`Supplier`] of all that must be fetched for it |
 //! | [`space`] | the disk and memory that a build needs |
 //! | `context` | what does not belong in an application's context |
 //! | `pins` | cairn.toml, pinned images and lock files |
@@ -31,11 +32,13 @@ pub mod selection;
 pub mod small;
 pub mod sources;
 pub mod space;
+mod supply;
 #[cfg(feature = "whole")]
 pub mod trust;
 
 pub use application::{Application, Overrides};
 pub use build::{BuildOptions, missing_cross_inputs};
+pub use supply::Supplier;
 
 use cairn_build::Progress;
 use cairn_build::secrets::Secrets;

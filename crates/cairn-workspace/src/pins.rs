@@ -2,14 +2,13 @@
 
 mod own;
 
-use crate::trust::SiteOptions;
-use crate::{Application, Workspace, once};
+use crate::{Application, Supplier, Workspace, once};
 use cairn_app::output::write_directory;
 use cairn_app::{context, date, images, load};
 use cairn_build::contents::Contents;
 use cairn_build::pinned;
 use cairn_build::seeds::{self, Ancestry};
-use cairn_client::publishers::Download;
+use cairn_client::publishers::{Download, Publishers};
 use cairn_client::settings::Settings;
 use cairn_client::verdicts;
 use cairn_core::digest::Digest;
@@ -101,55 +100,9 @@ impl Workspace {
         self.settings().map(|settings| settings.bind(tree))
     }
 
-    /// Fetches all that `targets`, and the packages below them, pin. Nothing is fetched unless every publisher's
-    /// image among them has a permit. Returns the packages whose images must be built instead.
-    pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name], offline: bool) -> Result<Vec<Name>> {
-        let order = graph::order(tree, targets).map_err(doing("order the packages"))?;
-        let packages = || order.iter().map(|node| &tree.packages[&node.name]);
-        packages().flat_map(context::warnings).for_each(|warning| self.ui.warn(&warning));
-        let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
-        let judged = verdicts::judge(&from, self.settings()?, packages())?;
-        let mut permits = BTreeMap::new();
-        for pin in judged.values().flatten() {
-            permits.insert((pin.name(), pin.digest()), verdicts::permit(pin, self.settings()?, &*self.ui)?);
-        }
-        let mut unbuilt = Vec::new();
-        for package in packages() {
-            for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
-                if package.is_lock(name) {
-                    let context = cairn_locks::Context {
-                        store: self.store()?,
-                        fetcher: self.fetcher()?,
-                        platform: self.platform(),
-                        report: self.ui(),
-                    };
-                    cairn_locks::fetch(&context, package, name, offline)?;
-                } else if package.application.is_some()
-                    && let Some(own) = self.package_to_build(&from, name, digest)
-                {
-                    unbuilt.push(own);
-                } else if let Some(permit) = permits.get(&(name, digest)) {
-                    images::fetch_permitted(&from, permit)?;
-                } else {
-                    // cairn.toml names no publisher for it. Like a source, it is only held to its hash.
-                    images::fetch(&from, name, digest)?;
-                }
-            }
-        }
-        unbuilt.sort();
-        unbuilt.dedup();
-        Ok(unbuilt)
-    }
-
-    /// Fetches one image by its digest.
-    pub(crate) fn fetch_image(&self, name: &str, image: Digest, offline: bool) -> Result<()> {
-        let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
-        images::fetch(&from, name, image).map(drop)
-    }
-
     /// Takes the image of `--build-context NAME=oci-layout://LOCATION` into the store.
     pub(crate) fn import_context(&self, location: &str) -> Result<Digest> {
-        images::import_layout(&self.publishers(&SiteOptions::default(), Download::Never)?, location)
+        images::import_layout(&self.publishers(Download::Never)?, location)
     }
 
     /// Writes the dependencies of each lock file below `dir`. Returns each one's name and directory.
@@ -188,5 +141,60 @@ impl Workspace {
             below.found.push(one);
         }
         Ok(below)
+    }
+}
+
+impl Supplier<'_> {
+    fn publishers(&self) -> Result<Publishers<'_>> {
+        self.workspace.publishers(Download::IfPossible.unless(self.offline))
+    }
+
+    /// Fetches all that `targets`, and the packages below them, pin. Nothing is fetched unless every publisher's
+    /// image among them has a permit. Returns the packages whose images must be built instead.
+    pub(crate) fn fetch_pins(&self, tree: &Tree, targets: &[Name]) -> Result<Vec<Name>> {
+        let (workspace, order) =
+            (self.workspace, graph::order(tree, targets).map_err(doing("order the packages"))?);
+        let packages = || order.iter().map(|node| &tree.packages[&node.name]);
+        packages().flat_map(context::warnings).for_each(|warning| workspace.ui.warn(&warning));
+        let from = self.publishers()?;
+        let judged = verdicts::judge(&from, workspace.settings()?, packages())?;
+        let mut permits = BTreeMap::new();
+        for pin in judged.values().flatten() {
+            permits.insert(
+                (pin.name(), pin.digest()),
+                verdicts::permit(pin, workspace.settings()?, &*workspace.ui)?,
+            );
+        }
+        let mut unbuilt = Vec::new();
+        for package in packages() {
+            for (name, digest) in package.pins().filter(|(name, _)| cross_package(name).is_none()) {
+                if package.is_lock(name) {
+                    let context = cairn_locks::Context {
+                        store: workspace.store()?,
+                        fetcher: workspace.fetcher()?,
+                        platform: workspace.platform(),
+                        report: workspace.ui(),
+                    };
+                    cairn_locks::fetch(&context, package, name, self.offline)?;
+                } else if package.application.is_some()
+                    && let Some(own) = workspace.package_to_build(&from, name, digest)
+                {
+                    unbuilt.push(own);
+                } else if let Some(permit) = permits.get(&(name, digest)) {
+                    images::fetch_permitted(&from, permit)?;
+                } else {
+                    // cairn.toml names no publisher for it. Like a source, it is only held to its hash.
+                    images::fetch(&from, name, digest)?;
+                }
+            }
+        }
+        unbuilt.sort();
+        unbuilt.dedup();
+        Ok(unbuilt)
+    }
+
+    /// Fetches one image by its digest.
+    pub(crate) fn fetch_image(&self, name: &str, image: Digest) -> Result<()> {
+        images::fetch(&self.publishers()?, name, image).map(drop)
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! Each of these fails, and notes that the whole program would get further. `cairn` then compiles that.
 
-use crate::{Application, BuildOptions, Workspace};
+use crate::{Application, BuildOptions, Supplier, Workspace};
 use cairn_build::Engine;
 use cairn_build::seeds::Ancestry;
 use cairn_core::digest::Digest;
@@ -44,21 +44,8 @@ impl Workspace {
         if self.root()?.join(SETTINGS).exists() { unavailable() } else { Ok(()) }
     }
 
-    pub(crate) fn fetch_pins(&self, _: &Tree, _: &[Name], _: bool) -> Result<Vec<Name>> {
-        unavailable()
-    }
-
-    /// This program reads no applications.
-    pub fn missing_pins(&self, _: bool) -> Result<Vec<(&str, Option<Name>)>> {
-        Ok(Vec::new())
-    }
-
     pub fn build_own(&self, packages: &[Name], _: &BuildOptions) -> Result<()> {
         if packages.is_empty() { Ok(()) } else { unavailable() }
-    }
-
-    pub(crate) fn fetch_image(&self, _: &str, _: Digest, _: bool) -> Result<()> {
-        unavailable()
     }
 
     pub(crate) fn import_context(&self, _: &str) -> Result<Digest> {
@@ -89,5 +76,20 @@ impl Workspace {
 
     pub fn import_layouts(&self, _: &mut Engine, layouts: &[PathBuf], _: &[Name]) -> Result<()> {
         if layouts.is_empty() { Ok(()) } else { unavailable() }
+    }
+}
+
+impl Supplier<'_> {
+    pub(crate) fn fetch_pins(&self, _: &Tree, _: &[Name]) -> Result<Vec<Name>> {
+        unavailable()
+    }
+
+    /// This program reads no applications.
+    pub fn missing_pins(&self) -> Result<Vec<(&str, Option<Name>)>> {
+        Ok(Vec::new())
+    }
+
+    pub(crate) fn fetch_image(&self, _: &str, _: Digest) -> Result<()> {
+        unavailable()
     }
 }

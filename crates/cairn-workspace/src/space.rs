@@ -3,6 +3,7 @@
 use crate::Workspace;
 use cairn_build::{Engine, Machine, Sizes};
 use cairn_core::failure::{Failure, Result};
+use cairn_core::store::Store;
 use cairn_core::text::{count, size};
 use cairn_core::tree::{Name, read_text};
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,7 +34,25 @@ pub struct Room {
     pub memory: Option<u64>,
 }
 
+impl Room {
+    pub fn of(store: &Store) -> Room {
+        Room { disk: store.free_bytes(), memory: memory_here().map(|(memory, swap)| memory + swap) }
+    }
+}
+
 impl Needs {
+    /// What a build of exactly these packages takes.
+    pub fn of_build(workspace: &Workspace, engine: &Engine, names: &[Name]) -> Needs {
+        let sizes = sizes(workspace, engine);
+        let measured: Vec<_> = names.iter().filter_map(|name| Some((name, *sizes.get(name)?))).collect();
+        let inputs: BTreeSet<_> =
+            names.iter().flat_map(|name| engine.tree.packages[name].dependencies()).collect();
+        let inputs =
+            inputs.into_iter().filter_map(|name| Some(sizes.get(name)?.image)).fold(0, u64::saturating_add);
+        let unmeasured = names.len() - measured.len();
+        Needs { unmeasured, ..Needs::of(&measured, inputs, &engine.named, engine.options.jobs) }
+    }
+
     /// `inputs` is the size of the images that are unpacked on the way. The steps of `named` packages stay.
     fn of(packages: &[(&Name, Sizes)], inputs: u64, named: &BTreeSet<Name>, jobs: usize) -> Needs {
         let sum = |part: fn(&Sizes) -> u64| {
@@ -105,54 +124,31 @@ impl Needs {
     }
 }
 
-impl Workspace {
-    /// The sizes of every package that has been measured.
-    pub fn sizes(&self, engine: &Engine) -> BTreeMap<Name, Sizes> {
-        let text = self.root().ok().and_then(|root| read_text(root, "sizes.tsv").ok()?);
-        let mut sizes = parse(&text.unwrap_or_default());
-        sizes
-            .extend(engine.tree.packages.keys().filter_map(|name| Some((name.clone(), engine.sizes(name)?))));
-        sizes
-    }
+/// The sizes of every package that has been measured.
+pub fn sizes(workspace: &Workspace, engine: &Engine) -> BTreeMap<Name, Sizes> {
+    let text = workspace.root().ok().and_then(|root| read_text(root, "sizes.tsv").ok()?);
+    let mut sizes = parse(&text.unwrap_or_default());
+    sizes.extend(engine.tree.packages.keys().filter_map(|name| Some((name.clone(), engine.sizes(name)?))));
+    sizes
+}
 
-    /// What a build of exactly these packages takes.
-    pub fn needs(&self, engine: &Engine, names: &[Name]) -> Needs {
-        let sizes = self.sizes(engine);
-        let measured: Vec<_> = names.iter().filter_map(|name| Some((name, *sizes.get(name)?))).collect();
-        let inputs: BTreeSet<_> =
-            names.iter().flat_map(|name| engine.tree.packages[name].dependencies()).collect();
-        let inputs =
-            inputs.into_iter().filter_map(|name| Some(sizes.get(name)?.image)).fold(0, u64::saturating_add);
-        let unmeasured = names.len() - measured.len();
-        Needs { unmeasured, ..Needs::of(&measured, inputs, &engine.named, engine.options.jobs) }
+/// Fails if the packages `left` cannot fit on this machine, and warns if they may not.
+pub(crate) fn require_room(workspace: &Workspace, engine: &Engine, left: &[Name]) -> Result<()> {
+    let is_elsewhere = engine.workers.is_some() || engine.options.foreign.is_some();
+    if left.is_empty() || is_elsewhere || std::env::var_os(IGNORE).is_some_and(|value| !value.is_empty()) {
+        return Ok(());
     }
-
-    pub fn room(&self) -> Room {
-        Room {
-            disk: self.store().ok().and_then(|store| store.free_bytes()),
-            memory: memory_here().map(|(memory, swap)| memory + swap),
-        }
+    let (needs, room) = (Needs::of_build(workspace, engine, left), Room::of(&engine.store));
+    if needs.obstacle(room).is_some() {
+        // The steps that a package has finished are on the disk already, and may be the hungry ones.
+        let fresh: Vec<Name> =
+            left.iter().filter(|name| !crate::supply::is_begun(engine, name, left)).cloned().collect();
+        Needs::of_build(workspace, engine, &fresh).obstacle(room).map_or(Ok(()), Err)?;
     }
-
-    /// Fails if the packages `left` cannot fit on this machine, and warns if they may not.
-    pub(crate) fn require_room(&self, engine: &Engine, left: &[Name]) -> Result<()> {
-        let is_elsewhere = engine.workers.is_some() || engine.options.foreign.is_some();
-        if left.is_empty() || is_elsewhere || std::env::var_os(IGNORE).is_some_and(|value| !value.is_empty())
-        {
-            return Ok(());
-        }
-        let (needs, room) = (self.needs(engine, left), self.room());
-        if needs.obstacle(room).is_some() {
-            // The steps that a package has finished are on the disk already, and may be the hungry ones.
-            let fresh: Vec<Name> =
-                left.iter().filter(|name| !crate::build::is_begun(engine, name, left)).cloned().collect();
-            self.needs(engine, &fresh).obstacle(room).map_or(Ok(()), Err)?;
-        }
-        if room.disk.is_some_and(|free| needs.disk > free) {
-            self.ui.warn(&format!("the disk may fill: the build needs {}", needs.describe(room)));
-        }
-        Ok(())
+    if room.disk.is_some_and(|free| needs.disk > free) {
+        workspace.ui.warn(&format!("the disk may fill: the build needs {}", needs.describe(room)));
     }
+    Ok(())
 }
 
 /// Lines of `NAME STEPS IMAGE SOURCES MEMORY`, in MiB. Any other line is left out, since these are only estimates.

@@ -2,11 +2,11 @@
 
 mod from_layout;
 mod receive;
-mod review;
+pub mod review;
 mod verifier;
 
 pub use cairn_trust::client::{SiteOptions, now};
-pub use review::inputs_line;
+
 pub use verifier::Verifier;
 
 use crate::Workspace;
@@ -14,6 +14,7 @@ use cairn_client::publishers::{Download, Publishers};
 use cairn_client::verdicts;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::application::is_tree;
 use cairn_core::tree::{Name, Tree};
 use cairn_sign::policy::Proposal;
 use cairn_trust::directory::{Evidence, Trust};
@@ -37,7 +38,7 @@ impl Workspace {
         let is_unused = other.digests()?.images().next().is_none();
         let mut sides = [own, (if is_unused { &empty } else { other.tree()? }, other.digests()?)];
         sides.sort_by_key(|(tree, _)| tree.platform);
-        let (from, settings) = (self.publishers(&SiteOptions::default(), download)?, self.settings()?);
+        let (from, settings) = (self.publishers(download)?, self.settings()?);
         let [amd64, arm64] = sides.map(|(tree, digests)| {
             verdicts::judge(&from, settings, tree.packages.values()).map(|pins| Side { tree, digests, pins })
         });
@@ -73,6 +74,12 @@ impl Workspace {
             .map_or(Ok(()), |fingerprint| self.state()?.require_root(self.root()?, fingerprint))
     }
 
+    /// Whether the user chose the project, by naming it or by being in it. Otherwise it is the installed tree, if any.
+    fn is_chosen(&self) -> bool {
+        let is_inside = || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_tree));
+        self.options.named_tree().is_some() || self.application.is_some() || is_inside()
+    }
+
     /// Fails if the project is merely the tree that cairn was installed with, whose `trust/` nobody means to change.
     pub fn require_chosen(&self) -> Result<()> {
         if self.is_chosen() {
@@ -87,12 +94,12 @@ impl Workspace {
         self.root().is_ok_and(|root| root.join("trust").exists())
     }
 
-    /// The client for publishers, which asks the places in `site` first.
-    pub fn publishers(&self, site: &SiteOptions, download: Download) -> Result<Publishers<'_>> {
+    /// The client for publishers, which asks the mirrors in `$CAIRN_IMAGES` first.
+    pub fn publishers(&self, download: Download) -> Result<Publishers<'_>> {
         Ok(Publishers {
             store: self.store()?,
             state: self.state_file()?.file.with_file_name(""),
-            mirrors: site.places(&[]),
+            mirrors: SiteOptions::default().places(&[]),
             download,
             now: now()?,
             platform: self.platform(),

@@ -23,7 +23,7 @@ pub fn snapshot(bytes: &[u8]) {
     if let Ok(Statement::Snapshot(read)) = statement::parse(bytes) {
         assert!(read.number >= 1 && read.expires > read.created);
         assert!(read.entries.is_sorted_by(|a, b| (&a.name, &a.platform) < (&b.name, &b.platform)));
-        assert!(read.objections.is_sorted_by(|a, b| a < b));
+
         let written = Statement::Snapshot(read).to_bytes();
         let again = statement::parse(&written).expect("it was just written").to_bytes();
         assert_eq!(Digest::of(&again), Digest::of(&written));
@@ -41,7 +41,7 @@ pub fn policy(bytes: &[u8]) {
         let group = policy.group("core");
         let most = people.iter().count();
         for need in [group.maintainers, group.reviewers, group.reproducers, policy.snapshot.threshold] {
-            assert!((1..=most).contains(&(need as usize)));
+            assert!((1..=most).contains(&need));
         }
     }
 }
@@ -56,7 +56,6 @@ pub const RULES: &str = "version = 1\nrepository = \"r.example/cairn\"\n[algorit
 /// A signature file against a known key: nothing that was not signed is believed.
 pub struct Signature {
     keyring: Keyring,
-    policy: Policy,
     good: Vec<u8>,
 }
 
@@ -69,13 +68,13 @@ impl Signature {
         let policy = Policy::parse(RULES, &people).expect("a good policy");
         let read = |_: &str, _: &str| Ok::<_, cairn_trust::envelope::EnvelopeError>(key.to_vec());
         let keyring = Keyring::load(&people, &policy.algorithms, read).expect("a good key");
-        let (_, good) = keyring.message(good, &policy.algorithms).expect("a good signature");
-        Signature { keyring, policy, good }
+        let (_, good) = keyring.message(good).expect("a good signature");
+        Signature { keyring, good }
     }
 
     /// One file.
     pub fn check(&self, bytes: &[u8]) {
-        if let Ok((_, signed)) = self.keyring.message(bytes, &self.policy.algorithms) {
+        if let Ok((_, signed)) = self.keyring.message(bytes) {
             assert_eq!(signed, self.good, "a forged statement was believed");
         }
         if let Ok(apart) = parts::detach(bytes) {

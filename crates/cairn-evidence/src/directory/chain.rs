@@ -2,14 +2,13 @@
 //! while the newest lacks signatures, the one before it counts.
 
 use super::{
-    DirectoryError, Evidence, KnownRoot, Result, Trust, TrustFiles, read_root, root_directory, root_signers,
-    root_versions,
+    DirectoryError, Evidence, KnownRoot, Result, Trust, TrustFiles, read_root, readable_roots,
+    root_directory, root_versions,
 };
 use crate::envelope::Keyring;
-use crate::statement::Root;
+use crate::statement::{Root, Statement};
 use cairn_format::digest::Digest;
 use cairn_rules::ledger::Ledger;
-use cairn_rules::policy::Algorithms;
 use cairn_rules::roots::{self, Signers, Unaccepted};
 
 impl Trust {
@@ -42,10 +41,9 @@ impl Trust {
         (root, digest): (Root, Digest),
         files: TrustFiles,
     ) -> Result<Trust> {
-        let people = files.people()?;
-        let policy = files.policy(&people)?;
+        let (people, policy, keyring) = files.open()?;
         Ok(Trust {
-            keyring: files.keyring(&people, &policy)?,
+            keyring,
             known: KnownRoot { version: root.version, digest },
             pending: None,
             evidence: evidence.clone(),
@@ -82,7 +80,7 @@ impl Trust {
         let refused = |version| move |source| DirectoryError::Root { version, source };
         let start = match known {
             Some(known) => known.version,
-            None => first_version(&self.evidence, newest, &self.keyring, &self.policy.algorithms)?,
+            None => first_version(&self.evidence, newest, &self.keyring)?,
         };
         if start > newest {
             return Err(refused(newest)(Unaccepted::Rollback { known: start, number: newest }));
@@ -110,33 +108,37 @@ impl Trust {
 
     /// The oldest root that was in force and leads to this one.
     pub fn first_root(&self) -> KnownRoot {
-        let first = first_version(&self.evidence, self.known.version, &self.keyring, &self.policy.algorithms);
-        let (first, versions) = (first.unwrap_or(1), root_versions(&self.evidence).unwrap_or_default());
-        let known = |version| Some(KnownRoot { version, digest: read_root(&self.evidence, version).ok()?.1 });
-        let mut roots = versions.into_iter().filter(|version| *version >= first).filter_map(known);
+        let first = first_version(&self.evidence, self.known.version, &self.keyring);
+        let (first, all) = (first.unwrap_or(1), readable_roots(&self.evidence).unwrap_or_default());
+        let mut roots = all.into_iter().filter(|root| root.version >= first);
         roots.find(|root| self.follow(Some(*root)).is_ok()).unwrap_or(self.known)
     }
 
     fn root_signers(&self, root: &Root) -> Result<Signers> {
-        let found = self.open_all(&root_directory(root.version))?;
-        Ok(root_signers(&found, root, &self.keyring))
+        Ok(self.keyring.root_signers(&self.evidence, root)?.0)
+    }
+}
+
+impl Keyring {
+    /// The keys whose signature over exactly this root document is good, and how many files beside it are bad.
+    pub fn root_signers(&self, evidence: &Evidence, root: &Root) -> Result<(Signers, usize)> {
+        let found = self.open_all(evidence, &root_directory(root.version))?;
+        let over_this = found
+            .signed
+            .iter()
+            .filter(|one| matches!(&one.statement, Statement::Root(signed) if signed == root));
+        let signers = over_this.map(|one| (one.fingerprint.clone(), self.secret(&one.fingerprint).to_vec()));
+        Ok((signers.collect(), found.bad.len()))
     }
 }
 
 /// Where the chain begins: at root 1, or after the drafts that the first ceremony abandoned. A signature that cannot
 /// be checked counts here, so that removing the founders' keys does not turn their root into a draft.
-pub fn first_version(
-    evidence: &Evidence,
-    newest: i64,
-    keyring: &Keyring,
-    algorithms: &Algorithms,
-) -> Result<i64> {
+pub fn first_version(evidence: &Evidence, newest: i64, keyring: &Keyring) -> Result<i64> {
     for version in 1..newest {
         let (root, _) = read_root(evidence, version)?;
-        let found = keyring.open_all(evidence, &root_directory(version), algorithms)?;
-        if (roots::signers(&root, &root_signers(&found, &root, keyring)) + found.bad.len()) as i64
-            >= root.threshold
-        {
+        let (signed, unchecked) = keyring.root_signers(evidence, &root)?;
+        if roots::signers(&root, &signed) + unchecked >= root.threshold {
             return Ok(version);
         }
     }
@@ -145,8 +147,8 @@ pub fn first_version(
 
 /// The root with this fingerprint.
 pub(crate) fn find_root(evidence: &Evidence, digest: Digest) -> Result<KnownRoot> {
-    let matches = |version: &i64| read_root(evidence, *version).is_ok_and(|(_, found)| found == digest);
-    let version =
-        root_versions(evidence)?.into_iter().find(matches).ok_or(DirectoryError::OtherRoot(digest))?;
-    Ok(KnownRoot { version, digest })
+    readable_roots(evidence)?
+        .into_iter()
+        .find(|root| root.digest == digest)
+        .ok_or(DirectoryError::OtherRoot(digest))
 }

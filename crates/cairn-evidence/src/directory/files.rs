@@ -31,7 +31,7 @@ impl TrustFiles {
 
     /// The files as a root lists them, taken from these or else from its copies. What neither has is left out.
     pub fn as_listed(&self, evidence: &Evidence, root: &Root) -> TrustFiles {
-        let find = |(path, digest): &(String, Digest)| {
+        let find = |(path, digest): (&String, &Digest)| {
             let is_right = |bytes: &Vec<u8>| Digest::of(bytes) == *digest;
             let copy =
                 || evidence.read(&copy_of_file(root.version, digest), MAX_TRUST_FILE).ok().filter(is_right);
@@ -41,7 +41,7 @@ impl TrustFiles {
     }
 
     /// What a root document says of them.
-    pub fn digests(&self) -> Vec<(String, Digest)> {
+    pub fn digests(&self) -> BTreeMap<String, Digest> {
         self.0.iter().map(|(path, bytes)| (path.clone(), Digest::of(bytes))).collect()
     }
 
@@ -52,7 +52,7 @@ impl TrustFiles {
 
     /// Whether they are what the root document lists: no other, none missing.
     pub fn check(&self, root: &Root) -> Result<()> {
-        let listed: BTreeMap<_, _> = files_of(root).map(|(path, digest)| (path, digest)).collect();
+        let listed: BTreeMap<_, _> = files_of(root).collect();
         for (path, bytes) in &self.0 {
             // A file that no root lists could add a signer, and a missing one could remove a revocation.
             let problem = match listed.get(path) {
@@ -107,19 +107,17 @@ impl TrustFiles {
         Ok(kept)
     }
 
-    /// How many of them are enough.
-    pub fn policy(&self, people: &People) -> Result<Policy> {
-        Policy::parse(self.text("policy.toml")?, people)
-            .map_err(|why| unreadable(format!("trust/policy.toml: {why}")))
-    }
-
-    /// Their keys.
-    pub fn keyring(&self, people: &People, policy: &Policy) -> Result<Keyring> {
-        Keyring::load(people, &policy.algorithms, |person, file| {
+    /// The people, the policy that counts them, and their keys.
+    pub fn open(&self) -> Result<(People, Policy, Keyring)> {
+        let people = self.people()?;
+        let policy = Policy::parse(self.text("policy.toml")?, &people)
+            .map_err(|why| unreadable(format!("trust/policy.toml: {why}")))?;
+        let keyring = Keyring::load(&people, &policy.algorithms, |person, file| {
             let path = format!("keys/{person}/{file}");
             let problem = "is named in person.toml and is not there";
             self.0.get(&path).cloned().ok_or(DirectoryError::Files { path, problem })
-        })
+        })?;
+        Ok((people, policy, keyring))
     }
 
     /// A file's text. Some TOML readers pass over a byte order mark and some do not.

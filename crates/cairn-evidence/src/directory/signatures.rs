@@ -8,20 +8,13 @@ use cairn_format::name::Name;
 use cairn_format::parallel;
 use cairn_rules::Fault;
 use cairn_rules::ledger::{Draft, FoundSignatures, Ledger};
-use cairn_rules::policy::Algorithms;
 use cairn_rules::quorum::Signed;
-use cairn_rules::statement::{Snapshot, Statement};
+use cairn_rules::statement::Statement;
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
 impl Keyring {
     /// Checks the signatures in a directory.
-    pub fn open_all(
-        &self,
-        evidence: &Evidence,
-        directory: &str,
-        algorithms: &Algorithms,
-    ) -> Result<FoundSignatures> {
+    pub fn open_all(&self, evidence: &Evidence, directory: &str) -> Result<FoundSignatures> {
         let (names, limit) = (evidence.signature_names(directory)?, signature_limit(directory));
         if names.len() > limit {
             return Err(unreadable(format!(
@@ -31,7 +24,7 @@ impl Keyring {
         }
         let open = |name: &String| {
             let bytes = evidence.read(&format!("{directory}/{name}"), MAX_FILE);
-            bytes.map(|bytes| (self.open(&bytes, algorithms, name), bytes))
+            bytes.map(|bytes| (self.open(&bytes, name), bytes))
         };
         // The other directories are many and small, and are read side by side.
         let threads = if directory == SETS { parallel::cpus() } else { 1 };
@@ -59,7 +52,7 @@ impl Trust {
 
     /// What these people have signed in any evidence.
     pub(crate) fn read(&self, evidence: &Evidence) -> Result<Ledger> {
-        let open = |directory: &str| self.keyring.open_all(evidence, directory, &self.policy.algorithms);
+        let open = |directory: &str| self.keyring.open_all(evidence, directory);
         let mut ledger =
             Ledger::new(self.root.clone(), self.policy.clone(), self.people.clone(), self.past.clone());
         ledger.withdrawals = open(WITHDRAWALS)?.signed;
@@ -78,9 +71,8 @@ impl Trust {
             });
             numbers.into_iter().zip(found).collect()
         });
-        let drafts = ledger.snapshots.iter().flat_map(|all| all.values()).flatten().flatten();
         let listed: BTreeSet<Digest> =
-            drafts.flat_map(|one| &one.snapshot.entries).map(|one| one.definition).collect();
+            ledger.drafts().flat_map(|one| &one.snapshot.entries).map(|one| one.definition).collect();
         ledger.texts =
             listed.into_iter().filter_map(|one| Some((one, evidence.text(&one)?.into()))).collect();
         let dropped = evidence.read(DROPPED, MAX_FILE).unwrap_or_default();
@@ -91,13 +83,13 @@ impl Trust {
 
     /// What people say about one definition, with the single files as they are now. Signers need that, because they add
     /// to them.
-    pub fn signatures(&self, name: &Name, definition: &Digest) -> Result<Arc<FoundSignatures>> {
+    pub fn signatures(&self, name: &Name, definition: &Digest) -> Result<FoundSignatures> {
         let known = self.about(name, *definition)?;
         let mut found = self.open_all(&signature_directory(name, definition))?;
         found
             .signed
             .extend(known.signed.iter().filter(|one| !known.files.contains_key(&one.source)).cloned());
-        Ok(Arc::new(found))
+        Ok(found)
     }
 
     /// The signatures in `snapshots/NUMBER`.
@@ -107,7 +99,7 @@ impl Trust {
 
     /// The signatures in any directory.
     pub fn open_all(&self, directory: &str) -> Result<FoundSignatures> {
-        self.keyring.open_all(&self.evidence, directory, &self.policy.algorithms)
+        self.keyring.open_all(&self.evidence, directory)
     }
 }
 
@@ -121,8 +113,7 @@ fn add_sets(ledger: &mut Ledger, sets: FoundSignatures) {
             continue;
         };
         for statement in entries {
-            let key =
-                statement.set_key().and_then(|(name, definition)| Some((definition, name.parse().ok()?)));
+            let key = statement.set_key().map(|(name, definition)| (definition, name.clone()));
             if let Some(Ok(found)) =
                 key.map(|key| ledger.definitions.entry(key).or_insert(Ok(Default::default())))
             {
@@ -155,7 +146,7 @@ fn drafts(evidence: &Evidence, directory: &str, found: FoundSignatures) -> Vec<D
         match all.iter_mut().find(|draft| draft.snapshot == snapshot) {
             Some(draft) => draft.signatures.extend(signature),
             None => all.push(Draft {
-                digest: hash(&snapshot),
+                digest: Digest::of(&Statement::Snapshot(snapshot.clone()).to_bytes()),
                 snapshot,
                 signatures: signature.into_iter().collect(),
             }),
@@ -163,8 +154,4 @@ fn drafts(evidence: &Evidence, directory: &str, found: FoundSignatures) -> Vec<D
     }
     all.sort_by_key(|draft| draft.digest);
     all
-}
-
-fn hash(snapshot: &Snapshot) -> Digest {
-    Digest::of(&Statement::Snapshot(snapshot.clone()).to_bytes())
 }

@@ -4,7 +4,7 @@
 //! `person.toml`, which enough roots signed, so user ids, self-signatures, expiry dates
 //! and subkeys in the file decide nothing. (podman and skopeo do look at them.)
 
-use super::EnvelopeError;
+use super::{EnvelopeError, Result, check_key, shape};
 use crate::statement::MAX_SNAPSHOT_BYTES;
 use cairn_rules::policy::Algorithms;
 use pgp::composed::{Deserializable, SignedPublicKey};
@@ -19,12 +19,11 @@ use pgp::types::{
 };
 use rsa::traits::PublicKeyParts;
 use std::collections::BTreeMap;
-use std::io::BufReader;
 
 /// A primary key and its fingerprint in lower-case hex.
 #[derive(Debug)]
 pub struct Certificate {
-    fingerprint: String,
+    pub fingerprint: String,
     key: PublicKey,
     /// Whether a user id in it is signed by the key itself; gpgv takes no other.
     usable: bool,
@@ -32,15 +31,11 @@ pub struct Certificate {
 
 impl Certificate {
     /// Reads an armored or binary certificate.
-    pub fn read(bytes: &[u8], algorithms: &Algorithms) -> Result<Certificate, EnvelopeError> {
-        let shape = |e: pgp::errors::Error| EnvelopeError::Shape(format!("not an OpenPGP certificate ({e})"));
-        let (certificate, _) = SignedPublicKey::from_reader_single(bytes).map_err(shape)?;
+    pub fn read(bytes: &[u8], algorithms: &Algorithms) -> Result<Certificate> {
+        let certificate = certificate(bytes)?;
         let key = certificate.primary_key;
         let (name, bits) = algorithm(&key);
-        if !algorithms.openpgp.contains(&name) || bits.is_some_and(|b| b < algorithms.rsa_minimum_bits) {
-            let bits = bits.map_or(String::new(), |b| format!(" with {b} bits"));
-            return Err(EnvelopeError::Algorithm(format!("an OpenPGP {name} key{bits}")));
-        }
+        check_key("OpenPGP", &name, bits, &algorithms.openpgp, algorithms.rsa_minimum_bits)?;
         // gpgv finds it by the key id.
         let own = |s: &Signature| s.issuer_key_id().into_iter().any(|id| *id == key.legacy_key_id());
         let self_signed = |user: &SignedUser| {
@@ -49,11 +44,6 @@ impl Certificate {
         };
         let usable = certificate.details.users.iter().any(self_signed);
         Ok(Certificate { fingerprint: format!("{:x}", key.fingerprint()), key, usable })
-    }
-
-    /// Lower-case hex.
-    pub fn fingerprint(&self) -> &str {
-        &self.fingerprint
     }
 
     /// The number that its secret half belongs to, as an SSH key of the same secret has it.
@@ -77,18 +67,20 @@ pub(super) fn point(sec1: &[u8]) -> Vec<u8> {
 }
 
 /// A certificate's bytes without armor, as keyrings hold them.
-pub fn dearmor(bytes: &[u8]) -> Result<Vec<u8>, EnvelopeError> {
-    let shape = |e: String| EnvelopeError::Shape(e);
-    let (certificate, _) = SignedPublicKey::from_reader_single(bytes).map_err(|e| shape(e.to_string()))?;
-    certificate.to_bytes().map_err(|e| shape(e.to_string()))
+pub fn dearmor(bytes: &[u8]) -> Result<Vec<u8>> {
+    certificate(bytes)?.to_bytes().map_err(shape)
+}
+
+/// The first certificate in a file.
+pub(super) fn certificate(bytes: &[u8]) -> Result<SignedPublicKey> {
+    let first = SignedPublicKey::from_reader_single(bytes);
+    Ok(first.map_err(|e| shape(format!("not an OpenPGP certificate ({e})")))?.0)
 }
 
 /// The algorithm as the policy names it, and the bits of an RSA key.
-fn algorithm(key: &PublicKey) -> (String, Option<u32>) {
+fn algorithm(key: &PublicKey) -> (String, Option<usize>) {
     match key.public_params() {
-        PublicParams::RSA(rsa) => {
-            ("rsa".to_owned(), Some(u32::try_from(rsa.key.n().bits()).unwrap_or(u32::MAX)))
-        }
+        PublicParams::RSA(rsa) => ("rsa".to_owned(), Some(rsa.key.n().bits())),
         PublicParams::Ed25519(_) | PublicParams::EdDSALegacy(_) => ("ed25519".to_owned(), None),
         PublicParams::ECDSA(EcdsaPublicParams::P256 { .. }) => ("p256".to_owned(), None),
         PublicParams::ECDSA(EcdsaPublicParams::P384 { .. }) => ("p384".to_owned(), None),
@@ -103,9 +95,9 @@ pub fn open(
     bytes: &[u8],
     ring: &BTreeMap<String, Certificate>,
     algorithms: &Algorithms,
-) -> Result<(String, Vec<u8>), EnvelopeError> {
+) -> Result<(String, Vec<u8>)> {
     let (signature, payload) = take_apart(bytes)?;
-    let shape = |problem: &str| EnvelopeError::Shape(problem.to_owned());
+
     if numbers(bytes, &signature).is_none_or(|(found, shortest)| found != shortest) {
         return Err(shape("the signature's numbers are not written in the shortest way"));
     }
@@ -113,12 +105,13 @@ pub fn open(
     if signature.version() != SignatureVersion::V4 || signature.typ() != Some(SignatureType::Binary) {
         return Err(shape("the signature must be a version 4 signature over binary data"));
     }
-    let hash = signature.hash_alg().ok_or_else(|| shape("the signature has no hash algorithm"))?;
+    let config = signature.config().ok_or_else(|| shape("the signature has no hash algorithm"))?;
+    let hash = config.hash_alg;
     if !hash_name(hash).is_some_and(|name| algorithms.hashes.contains(name)) {
         return Err(EnvelopeError::Algorithm(format!("a signature with {hash:?}")));
     }
-    let subpackets = signature.config().map(|c| c.hashed_subpackets().chain(c.unhashed_subpackets()));
-    if !subpackets.is_some_and(|mut all| all.all(is_plain)) {
+
+    if !config.hashed_subpackets().chain(config.unhashed_subpackets()).all(is_plain) {
         return Err(shape("the signature says more than when and by whom it was made"));
     }
     // A key ID has only 64 bits, and two keys with the same one can be made on purpose.
@@ -128,11 +121,10 @@ pub fn open(
     };
     let issuer = format!("{issuer:x}");
     let certificate = ring.get(&issuer).ok_or_else(|| EnvelopeError::UnknownKey(issuer.clone()))?;
-    let made =
-        signature.config().into_iter().flat_map(|c| c.hashed_subpackets()).filter_map(|p| match p.data {
-            SubpacketData::SignatureCreationTime(at) => Some(at),
-            _ => None,
-        });
+    let made = config.hashed_subpackets().filter_map(|p| match p.data {
+        SubpacketData::SignatureCreationTime(at) => Some(at),
+        _ => None,
+    });
     if !matches!(made.collect::<Vec<_>>().as_slice(), [at] if *at >= certificate.key.created_at()) {
         return Err(shape("the signature must say once when it was made, and that its key existed then"));
     }
@@ -195,28 +187,21 @@ fn hash_name(hash: HashAlgorithm) -> Option<&'static str> {
 
 /// `one-pass literal signature` or `signature literal`. Compression is refused: readers
 /// differ in its methods and in what may follow a compressed stream.
-pub(super) fn take_apart(bytes: &[u8]) -> Result<(Signature, Vec<u8>), EnvelopeError> {
-    let packets = read_packets(bytes)?;
-    let (literal, signature) = match <[Packet; 3]>::try_from(packets) {
-        Ok([Packet::OnePassSignature(_), Packet::LiteralData(l), Packet::Signature(s)]) => (l, s),
-        Ok(_) => return Err(EnvelopeError::Shape("unexpected packets".to_owned())),
-        Err(packets) => match <[Packet; 2]>::try_from(packets) {
-            Ok([Packet::Signature(s), Packet::LiteralData(l)]) => (l, s),
-            _ => return Err(EnvelopeError::Shape("there must be one literal and one signature".to_owned())),
-        },
+pub(super) fn take_apart(bytes: &[u8]) -> Result<(Signature, Vec<u8>)> {
+    // Three is the most that is accepted; a file of thousands of packets ends here.
+    let packets: Result<Vec<_>, _> = PacketParser::new(bytes).take(4).collect();
+    let packets = packets.map_err(shape)?;
+    let (literal, signature) = match &packets[..] {
+        [Packet::OnePassSignature(_), Packet::LiteralData(l), Packet::Signature(s)]
+        | [Packet::Signature(s), Packet::LiteralData(l)] => (l, s),
+        [_, _, _] => return Err(shape("unexpected packets")),
+        _ => return Err(shape("there must be one literal and one signature")),
     };
     if !literal.is_binary() {
-        return Err(EnvelopeError::Shape("the literal must be binary".to_owned()));
+        return Err(shape("the literal must be binary"));
     }
     if literal.data().len() > MAX_SNAPSHOT_BYTES {
         return Err(EnvelopeError::TooLong(literal.data().len()));
     }
-    Ok((signature, literal.data().to_vec()))
-}
-
-fn read_packets(bytes: &[u8]) -> Result<Vec<Packet>, EnvelopeError> {
-    // Three is the most that is accepted; a file of thousands of packets ends here.
-    let parser = PacketParser::new(BufReader::new(bytes)).take(4);
-    let packets: Result<Vec<_>, _> = parser.collect();
-    packets.map_err(|e| EnvelopeError::Shape(e.to_string()))
+    Ok((signature.clone(), literal.data().to_vec()))
 }

@@ -7,9 +7,9 @@
 //! What a signature of this kind covers is the literal's body and its own head, so the
 //! packet alone is a detached signature over the payload.
 
-use super::EnvelopeError;
-use super::openpgp::take_apart;
-use pgp::composed::{Deserializable, SignedPublicKey};
+use super::openpgp::{certificate, take_apart};
+use super::{Result, shape};
+
 use pgp::packet::PacketTrait;
 use pgp::ser::Serialize;
 use pgp::types::{EddsaLegacyPublicParams, KeyDetails, PublicParams, SignatureBytes};
@@ -29,14 +29,14 @@ pub struct Detached {
 }
 
 /// Takes a message apart without checking its signature.
-pub fn detach(message: &[u8]) -> Result<Detached, EnvelopeError> {
+pub fn detach(message: &[u8]) -> Result<Detached> {
     let (signature, payload) = take_apart(message)?;
-    let shape = |problem: String| EnvelopeError::Shape(problem);
+
     let mut packet = Vec::new();
-    signature.to_writer_with_header(&mut packet).map_err(|e| shape(e.to_string()))?;
-    let body = signature.to_bytes().map_err(|e| shape(e.to_string()))?;
+    signature.to_writer_with_header(&mut packet).map_err(shape)?;
+    let body = signature.to_bytes().map_err(shape)?;
     let hashed = body.get(4..6).map_or(0, |n| usize::from(n[0]) << 8 | usize::from(n[1]));
-    let head = body.get(..6 + hashed).ok_or_else(|| shape("the signature is cut short".to_owned()))?;
+    let head = body.get(..6 + hashed).ok_or_else(|| shape("the signature is cut short"))?;
     let numbers = match signature.signature() {
         Some(SignatureBytes::Mpis(numbers)) => numbers.iter().map(|n| n.as_ref().to_vec()).collect(),
         _ => Vec::new(),
@@ -54,10 +54,8 @@ pub enum KeyNumbers {
 }
 
 /// The primary key of a certificate; `None` if it is of another kind.
-pub fn key_numbers(certificate: &[u8]) -> Result<Option<KeyNumbers>, EnvelopeError> {
-    let shape = |e: pgp::errors::Error| EnvelopeError::Shape(format!("not an OpenPGP certificate ({e})"));
-    let (certificate, _) = SignedPublicKey::from_reader_single(certificate).map_err(shape)?;
-    Ok(match certificate.primary_key.public_params() {
+pub fn key_numbers(bytes: &[u8]) -> Result<Option<KeyNumbers>> {
+    Ok(match certificate(bytes)?.primary_key.public_params() {
         PublicParams::Ed25519(params) => Some(KeyNumbers::Ed25519(params.key.to_bytes())),
         PublicParams::EdDSALegacy(EddsaLegacyPublicParams::Ed25519 { key }) => {
             Some(KeyNumbers::Ed25519(key.to_bytes()))

@@ -1,6 +1,6 @@
 //! SSH signatures: one line of statement, then an armored SSHSIG over it.
 
-use super::EnvelopeError;
+use super::{EnvelopeError, Result, check_key, shape};
 use cairn_rules::policy::Algorithms;
 use ssh_key::public::{KeyData, RsaPublicKey};
 use ssh_key::{Algorithm, HashAlg, LineEnding, PublicKey, SshSig};
@@ -10,32 +10,24 @@ use std::collections::BTreeMap;
 pub const NAMESPACE: &str = "cairn";
 
 /// Reads a `.pub` file.
-pub fn read_key(bytes: &[u8], algorithms: &Algorithms) -> Result<PublicKey, EnvelopeError> {
-    let shape = |problem: String| EnvelopeError::Shape(format!("not an SSH public key ({problem})"));
-    let text = std::str::from_utf8(bytes).map_err(|e| shape(e.to_string()))?;
-    let key = PublicKey::from_openssh(text.trim_end()).map_err(|e| shape(e.to_string()))?;
+pub fn read_key(bytes: &[u8], algorithms: &Algorithms) -> Result<PublicKey> {
+    let no_key = |problem: String| shape(format!("not an SSH public key ({problem})"));
+    let text = std::str::from_utf8(bytes).map_err(|e| no_key(e.to_string()))?;
+    let key = PublicKey::from_openssh(text.trim_end()).map_err(|e| no_key(e.to_string()))?;
     // The reader passes over wrong lengths inside; ssh-keygen does not.
-    let exact = key.to_openssh().map_err(|e| shape(e.to_string()))?;
+    let exact = key.to_openssh().map_err(|e| no_key(e.to_string()))?;
     if !text.split_whitespace().take(2).eq(exact.split_whitespace().take(2)) {
-        return Err(shape("it is not written as ssh-keygen writes it".to_owned()));
+        return Err(no_key("it is not written as ssh-keygen writes it".to_owned()));
     }
-    let name = key.algorithm().to_string();
-    let name = if name.starts_with("rsa-") { "ssh-rsa".to_owned() } else { name };
-    let bits = match key.key_data() {
-        KeyData::Rsa(rsa) => Some(modulus_bits(rsa)),
-        _ => None,
+    let (name, bits) = match key.key_data() {
+        KeyData::Rsa(rsa) => ("ssh-rsa".to_owned(), Some(modulus_bits(rsa))),
+        _ => (key.algorithm().to_string(), None),
     };
-    if !algorithms.ssh.contains(&name) || bits.is_some_and(|b| b < algorithms.rsa_minimum_bits) {
-        let bits = bits.map_or(String::new(), |b| format!(" with {b} bits"));
-        return Err(EnvelopeError::Algorithm(format!("an SSH {name} key{bits}")));
-    }
-    Ok(key)
+    check_key("SSH", &name, bits, &algorithms.ssh, algorithms.rsa_minimum_bits).map(|()| key)
 }
 
-fn modulus_bits(key: &RsaPublicKey) -> u32 {
-    let bytes = key.n.as_positive_bytes().unwrap_or_default();
-    let leading = bytes.first().map_or(0, |b| b.leading_zeros());
-    u32::try_from(bytes.len()).map_or(u32::MAX, |n| n.saturating_mul(8).saturating_sub(leading))
+fn modulus_bits(key: &RsaPublicKey) -> usize {
+    rsa::BigUint::from_bytes_be(key.n.as_positive_bytes().unwrap_or_default()).bits()
 }
 
 /// `SHA256:…`, as `ssh-keygen -l` prints it.
@@ -60,17 +52,16 @@ pub fn open(
     bytes: &[u8],
     ring: &BTreeMap<String, PublicKey>,
     algorithms: &Algorithms,
-) -> Result<(String, Vec<u8>), EnvelopeError> {
-    let shape = |problem: &str| EnvelopeError::Shape(problem.to_owned());
+) -> Result<(String, Vec<u8>)> {
     let end =
         bytes.iter().position(|b| *b == b'\n').ok_or_else(|| shape("no signature after the statement"))?;
     let (line, armor) = bytes.split_at(end + 1);
     let armor = std::str::from_utf8(armor).map_err(|_| shape("the signature is not armored text"))?;
-    let signature = SshSig::from_pem(armor).map_err(|e| EnvelopeError::Shape(e.to_string()))?;
+    let signature = SshSig::from_pem(armor).map_err(shape)?;
     // The reader passes over wrong lengths inside, old versions and what is reserved; other
     // readers pass over text before, after and between the lines. So it must be exactly
     // what `ssh-keygen -Y sign` prints.
-    let exact = signature.to_pem(LineEnding::LF).map_err(|e| EnvelopeError::Shape(e.to_string()))?;
+    let exact = signature.to_pem(LineEnding::LF).map_err(shape)?;
     let plain = signature.version() == SshSig::VERSION && signature.reserved().is_empty();
     if !plain || format!("{}\n", exact.trim_end()) != armor {
         return Err(shape("after the statement there must be one signature as ssh-keygen writes it"));

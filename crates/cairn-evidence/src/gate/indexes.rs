@@ -6,7 +6,6 @@ use crate::statement::Snapshot;
 use cairn_format::digest::Digest;
 use cairn_format::name::Name;
 use cairn_format::platform::Platform;
-use cairn_rules::history::listed;
 use cairn_rules::verdict::{Status, Verdict};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -21,7 +20,7 @@ impl Gate {
     pub fn releases(&self, name: &Name) -> BTreeSet<Images> {
         let images = |snapshot: &Snapshot| -> Images {
             let image =
-                |platform: Platform| Some((platform, listed(snapshot, name, platform.as_str())?.image));
+                |platform: Platform| Some((platform, snapshot.listed(name, platform.as_str())?.image));
             Platform::ALL.into_iter().filter_map(image).collect()
         };
         self.opened.judge.iter().flat_map(|judge| judge.releases()).map(images).collect()

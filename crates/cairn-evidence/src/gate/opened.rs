@@ -151,15 +151,13 @@ fn open_judge(root: &Path, state: &StateFile, now: i64) -> Result<Result<Rc<Judg
             Ok(Ok(Rc::new(judge)))
         }
         // Unsigned images may be published, so deleting trust/ must not turn a signed tree into an unsigned one.
-        Err(error) if known == TrustState::default() && has_no_signers(root, &error) => {
-            Ok(Err(Failure::from(&error)))
-        }
+        Err(error) if known == TrustState::default() && has_no_signers(root, &error) => Ok(Err(error.into())),
         Err(DirectoryError::NoRoot) => {
             Err(Failure::new(Kind::Untrusted, "trust/ has no root document, but one was seen here before")
                 .cause(format!("{} remembers it", state.file.display()))
                 .hint("git checkout -- trust"))
         }
-        Err(error) => Err(Failure::from(&error)),
+        Err(error) => Err(error.into()),
     }
 }
 

@@ -48,9 +48,7 @@ pub fn verification(site: &Site, entry: &Published) -> Verification {
     let pull = if site.url.starts_with("http://") { "podman pull --tls-verify=false" } else { "podman pull" };
     let votes = entry.verdict.votes.len();
     match &site.policy {
-        Some(policy)
-            if site.has_podman_policy && votes >= policy.group(name.group()).reproducers as usize =>
-        {
+        Some(policy) if site.has_podman_policy && votes >= policy.group(name.group()).reproducers => {
             let mut export = format!("cairn policy export cairn-policy {from}");
             if policy.repository != site.repository {
                 export += &format!(" --mirror {}", site.repository);

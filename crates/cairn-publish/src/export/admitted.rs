@@ -54,7 +54,7 @@ pub fn packages(
             } else {
                 verdict.status()
             };
-            let had_quorum = verdict.votes.len() >= policy.group(name.group()).reproducers as usize;
+            let had_quorum = verdict.votes.len() >= policy.group(name.group()).reproducers;
             let version =
                 Version { tag: layout::tag(&version), image, status, is_current, had_quorum, verdict };
             packages.entry(name).or_default().versions.push(version);
@@ -89,7 +89,7 @@ impl Package {
         self.versions.retain(|version| {
             let mut counted = version.verdict.tally.votes.iter();
             !version.status.keeps_votes()
-                || counted.any(|vote| layout::tag(&vote.said.version) == version.tag)
+                || counted.any(|vote| layout::tag(&vote.said.entry.version) == version.tag)
         });
     }
 

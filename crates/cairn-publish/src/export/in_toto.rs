@@ -83,8 +83,7 @@ fn link(export: &Export<'_>, subject: &Subject, person: &Person) -> Result<Optio
             continue;
         }
         let bytes = evidence.read(&format!("{directory}/{name}"), MAX_FILE).map_err(doing("read a link"))?;
-        let (keyring, algorithms) = (&export.trust.keyring, &export.trust.policy.algorithms);
-        let good = keyring.message(&bytes, algorithms).is_ok_and(|(signer, _)| signer == key.fingerprint);
+        let good = export.trust.keyring.message(&bytes).is_ok_and(|(signer, _)| signer == key.fingerprint);
         if !good {
             continue;
         }

@@ -35,7 +35,7 @@ done
 /// Writes the newest snapshot and its signatures; without a snapshot, the keyrings only.
 pub fn write(export: &Export<'_>) -> Result<()> {
     let judge = export.gate.judge()?;
-    let need = export.trust.policy.snapshot.threshold as usize;
+    let need = export.trust.policy.snapshot.threshold;
     let sets = match sets(&with_openpgp(export.trust, Role::Maintainer), need, "maintainers") {
         Ok(sets) => sets,
         Err(failure) => {

@@ -1,12 +1,12 @@
 //! A dispute follows the image's digest. Editing a comment or renaming the package gives a new definition, but
 //! the objections to the old one still count against the same bytes.
 
-use super::{Judge, entry};
-use crate::history::listed;
+use super::Judge;
+use crate::freshness::Candidate;
 use crate::ledger::Ledger;
 use crate::prelude::*;
-use crate::quorum::{self, Question};
-use crate::statement::{Objection, Snapshot, Statement};
+use crate::statement::{Entry, Reproduction};
+use crate::statement::{Ground, Objection, Statement};
 
 /// By image and platform, then by definition and its package, if that is known. It holds only definitions that
 /// somebody may have objected to.
@@ -29,7 +29,7 @@ impl Tie {
     }
 }
 
-pub fn find<'a>(ledger: &Ledger, named: &[Objection], releases: impl Iterator<Item = &'a Snapshot>) -> Ties {
+pub fn find(ledger: &Ledger, named: &[Objection], releases: &[Candidate]) -> Ties {
     let (mut ties, mut accused, mut voted) = (Ties::new(), BTreeSet::new(), BTreeMap::new());
     let mut tie = |image, platform: &String, definition, is_listed, is_accused| {
         let tie = ties.entry((image, platform.clone())).or_default().entry(definition).or_default();
@@ -44,7 +44,9 @@ pub fn find<'a>(ledger: &Ledger, named: &[Objection], releases: impl Iterator<It
                 accused.insert(*definition);
                 tie(said.expected, &said.platform, (*definition, Some(name.clone())), false, true);
             }
-            Statement::Reproduction(vote) if *voted.entry(definition).or_insert(vote.image) != vote.image => {
+            Statement::Reproduction(Reproduction { entry, .. })
+                if *voted.entry(definition).or_insert(entry.image) != entry.image =>
+            {
                 doubted.insert(*definition);
             }
             Statement::Settlement(_) => drop(doubted.insert(*definition)),
@@ -52,21 +54,17 @@ pub fn find<'a>(ledger: &Ledger, named: &[Objection], releases: impl Iterator<It
         }
     }
     for one in named.iter().filter(|one| one.withdrawn_image().is_none()) {
-        accused.insert(one.definition());
-        if let Objection::DisputedImage { definition, platform, image } = one {
+        accused.insert(one.definition);
+        if one.ground() == Ground::DisputedImage {
             // The name is not taken from the definition's text, which a site could leave out.
-            let name = ledger
-                .definitions
-                .keys()
-                .find(|(other, _)| other == definition)
-                .map(|(_, name)| name.clone());
-            tie(*image, platform, (*definition, name), false, true);
+            let name = ledger.definitions.keys().find(|key| key.0 == one.definition).map(|key| key.1.clone());
+            tie(one.statement, &one.platform, (one.definition, name), false, true);
         }
     }
-    for entry in releases.flat_map(|one| &one.entries) {
+    for entry in releases.iter().flat_map(|one| &one.snapshot.entries) {
         let is_accused = accused.contains(&entry.definition);
         if is_accused || doubted.contains(&entry.definition) {
-            tie(entry.image, &entry.platform, (entry.definition, entry.name.parse().ok()), true, is_accused);
+            tie(entry.image, &entry.platform, (entry.definition, Some(entry.name.clone())), true, is_accused);
         }
     }
     ties
@@ -74,46 +72,38 @@ pub fn find<'a>(ledger: &Ledger, named: &[Objection], releases: impl Iterator<It
 
 impl Judge {
     /// Each definition under which the image is disputed, with the reason. The one in question comes first.
-    pub fn disputed(&self, question: &Question) -> Result<Vec<(Question, String)>, Fault> {
-        self.only_disputed([vec![self.with_objections(question.clone())], self.related(question)?].concat())
+    pub fn disputed(&self, question: &Entry) -> Result<Vec<(Entry, String)>, Fault> {
+        self.only_disputed([vec![question.clone()], self.related(question)?].concat())
     }
 
     /// The same without the definition in question.
-    pub fn disputed_elsewhere(&self, question: &Question) -> Result<Vec<(Question, String)>, Fault> {
+    pub fn disputed_elsewhere(&self, question: &Entry) -> Result<Vec<(Entry, String)>, Fault> {
         self.only_disputed(self.related(question)?)
     }
 
     /// The same image under each other definition whose objections count against it, whether settled or not.
-    pub fn related(&self, question: &Question) -> Result<Vec<Question>, Fault> {
-        let Question { image, platform, .. } = question;
+    pub fn related(&self, question: &Entry) -> Result<Vec<Entry>, Fault> {
+        let Entry { image, platform, .. } = question;
         let Some(ties) = self.ties.get(&(*image, platform.clone())) else { return Ok(Vec::new()) };
-        let is_released =
-            self.releases().any(|one| listed(one, &question.name, platform) == Some(&entry(question)));
+        let is_released = self.releases().any(|one| one.lists(question));
         let mut related = Vec::new();
         for ((definition, name), tie) in ties.iter().filter(|((other, _), _)| *other != question.definition) {
             let name = name.as_ref().unwrap_or(&question.name).clone();
             let has_vote = self.ledger.about(&name, *definition)?.signed.iter().any(|signed| {
-                matches!(&signed.statement, Statement::Reproduction(vote) if (vote.definition, vote.image) == (*definition, *image))
+                matches!(&signed.statement, Statement::Reproduction(vote) if (vote.entry.definition, vote.entry.image) == (*definition, *image))
             });
             if tie.carries(has_vote, is_released) {
-                related.push(self.with_objections(Question {
-                    name,
-                    definition: *definition,
-                    ..question.clone()
-                }));
+                related.push(Entry { name, definition: *definition, ..question.clone() });
             }
         }
         related.dedup();
         Ok(related)
     }
 
-    fn only_disputed(&self, questions: Vec<Question>) -> Result<Vec<(Question, String)>, Fault> {
+    fn only_disputed(&self, questions: Vec<Entry>) -> Result<Vec<(Entry, String)>, Fault> {
         let mut disputed = Vec::new();
         for question in questions {
-            let found = self.ledger.about(&question.name, question.definition)?;
-            disputed.extend(
-                quorum::disputed(&question, &found.signed, self.ledger.rules()).map(|why| (question, why)),
-            );
+            disputed.extend(self.tally(&question)?.dispute.map(|why| (question, why)));
         }
         Ok(disputed)
     }

@@ -1,22 +1,23 @@
 //! Taking statements in one by one, then counting what was taken.
 
-use super::objections::{Dissent, Objections, Said};
-use super::{CLOCK_SLACK, Question, Reason, Rules, Signed, Tally, Vote};
+use super::objections::{Dissent, Said, Settlements};
+use super::{CLOCK_SLACK, Rules, Signed, Tally, Vote};
 use crate::ledger::FoundSignatures;
 use crate::people::{Key, KeyKind, People, Person, Role};
-use crate::policy::Policy;
+use crate::policy::Group;
 use crate::prelude::*;
-use crate::statement::{Objection, Opinion, Reproducer, Reproduction, Statement};
+use crate::quorum::TooFew;
+use crate::statement::{Entry, Ground, Opinion, Reproducer, Reproduction, Statement};
 use cairn_format::name::tag;
 use core::cmp::Reverse;
 
-/// Takes in every statement; what does not count is in [`Tally::ignored`].
-pub fn all<'a>(question: &'a Question, signed: &[Signed], rules: Rules<'a>) -> Count<'a> {
+/// Rules 1 to 5. What does not count is in [`Tally::ignored`]. [`Tally::too_few`] then applies the thresholds.
+pub fn count(question: &Entry, signed: &[Signed], rules: Rules<'_>) -> Tally {
     let mut count = Count {
         question,
         rules,
         tally: Tally::default(),
-        objections: Objections::default(),
+        settlements: Settlements::default(),
         reviews: Vec::new(),
     };
     for one in signed {
@@ -25,17 +26,17 @@ pub fn all<'a>(question: &'a Question, signed: &[Signed], rules: Rules<'a>) -> C
         }
     }
     count.lost(signed);
-    count
+    count.finish()
 }
 
 /// Why a statement does not count.
 type Ignored = String;
 
-pub struct Count<'a> {
-    question: &'a Question,
+struct Count<'a> {
+    question: &'a Entry,
     rules: Rules<'a>,
     tally: Tally,
-    pub(super) objections: Objections,
+    settlements: Settlements,
     /// Where found, and by whom: judged when every author is known.
     reviews: Vec<(String, String)>,
 }
@@ -45,31 +46,34 @@ impl Count<'_> {
     fn take(&mut self, one: &Signed) -> Result<(), Ignored> {
         let (person, key) =
             self.rules.people.owner(&one.fingerprint).ok_or("nobody in trust/keys has this key")?;
+        let valid = |at| self.valid(one, person, key, at);
         match &one.statement {
             Statement::Reproduction(said) if said.role == Reproducer::Witness => {
                 return about("a witness, who belongs in signatures/witnesses");
             }
             Statement::Reproduction(said) => {
-                self.valid(one, person, key, said.timestamp)?;
+                valid(said.timestamp).and(self.is_heard(
+                    person,
+                    said.entry.definition,
+                    &said.entry.platform,
+                ))?;
                 self.reproduction(one, person, said)?;
             }
             Statement::Dispute(said) => {
-                self.valid(one, person, key, said.timestamp)?;
-                self.is_heard(person, &said.definition, &said.platform)?;
-                self.object(one, person, said.got, true, said.timestamp);
+                valid(said.timestamp).and(self.is_heard(person, said.definition, &said.platform))?;
+                self.object(one, person, Said { got: said.got, disputes: true, timestamp: said.timestamp });
             }
             Statement::Settlement(said) => {
-                self.valid(one, person, key, said.timestamp)?;
-                self.same(&said.definition, &said.platform)?;
+                valid(said.timestamp).and(self.same(said.definition, &said.platform))?;
                 needs(person, Role::Root)?;
-                self.objections.settle(&person.id, said);
+                self.settlements.add(&person.id, said);
             }
             Statement::Maintainer(said) => {
-                self.opinion(one, person, key, said).and(needs(person, Role::Maintainer))?;
+                valid(said.timestamp).and(self.opinion(said)).and(needs(person, Role::Maintainer))?;
                 self.tally.maintainers.insert(person.id.clone());
             }
             Statement::Review(said) => {
-                self.opinion(one, person, key, said).and(needs(person, Role::Reviewer))?;
+                valid(said.timestamp).and(self.opinion(said)).and(needs(person, Role::Reviewer))?;
                 self.reviews.push((one.source.clone(), person.id.clone()));
             }
             Statement::Snapshot(_) => return about("the whole set"),
@@ -85,15 +89,15 @@ impl Count<'_> {
     /// Objections that the newest snapshot names and whose files are gone. Where the file is
     /// there, it says itself whether it counts.
     fn lost(&mut self, signed: &[Signed]) {
-        let owner = |s: &Signed| Some(self.rules.people.owner(&s.fingerprint)?.0.id.as_str());
-        let here: BTreeSet<_> = signed.iter().filter_map(|s| Some((owner(s)?, s.digest))).collect();
-        for named in &self.question.named {
-            let Objection::Dissent { definition, platform, person, statement } = named else { continue };
-            let (person, statement) = (person.clone(), *statement);
-            let ours = self.same(definition, platform).is_ok();
-            let counts = ours && self.rules.people.may_object(&person, &statement);
-            if counts && !here.contains(&(person.as_str(), statement)) {
-                self.objections.raise(Dissent { person, statement, said: None });
+        let people = self.rules.people;
+        for named in self.rules.named {
+            let (Ground::Dissent(person), statement) = (named.ground(), named.statement) else { continue };
+            let is_it = |one: &Signed| one.digest == statement && people.is_by(one, person);
+            if self.same(named.definition, &named.platform).is_ok()
+                && people.may_object(person, &statement)
+                && !signed.iter().any(is_it)
+            {
+                self.tally.objections.insert(Dissent { person: person.to_owned(), statement, said: None });
             }
         }
     }
@@ -105,17 +109,17 @@ impl Count<'_> {
             return Err(format!("{}'s key was revoked on {}", person.id, date::show(revoked.0)));
         }
         // A vote that is dated ahead would outlast the maximum age.
-        if at > self.question.now.saturating_add(CLOCK_SLACK) {
+        if at > self.rules.now.saturating_add(CLOCK_SLACK) {
             return Err(format!("signed in the future ({})", date::show(at)));
         }
-        if at < key.not_before.0 || at >= key.not_after.0 {
+        if !key.has_day(at) {
             return Err(format!("signed on {}, outside the days of {}'s key", date::show(at), person.id));
         }
         Ok(())
     }
 
-    fn same(&self, definition: &Digest, platform: &str) -> Result<(), Ignored> {
-        if *definition != self.question.definition {
+    fn same(&self, definition: Digest, platform: &str) -> Result<(), Ignored> {
+        if definition != self.question.definition {
             return about(&format!("definition {definition}"));
         }
         if platform != self.question.platform {
@@ -124,46 +128,46 @@ impl Count<'_> {
         Ok(())
     }
 
-    fn opinion(&self, one: &Signed, person: &Person, key: &Key, said: &Opinion) -> Result<(), Ignored> {
-        self.valid(one, person, key, said.timestamp)?;
-        if said.name != self.question.name.as_str() {
-            return about(&said.name);
+    fn opinion(&self, said: &Opinion) -> Result<(), Ignored> {
+        if said.name != self.question.name {
+            return about(said.name.as_str());
         }
-        self.same(&said.definition, &self.question.platform)
+        self.same(said.definition, &self.question.platform)
     }
 
     /// Rule 2: whose result is heard.
-    fn is_heard(&self, person: &Person, definition: &Digest, platform: &str) -> Result<(), Ignored> {
+    fn is_heard(&self, person: &Person, definition: Digest, platform: &str) -> Result<(), Ignored> {
         self.same(definition, platform)?;
         needs(person, Role::Machine).or(needs(person, Role::Reproducer))
     }
 
-    fn object(&mut self, one: &Signed, person: &Person, got: Digest, disputes: bool, timestamp: i64) {
-        let (person, statement) = (person.id.clone(), one.digest);
-        let said = Some(Said { got, disputes, timestamp });
-        self.objections.raise(Dissent { person, statement, said });
+    fn object(&mut self, one: &Signed, person: &Person, said: Said) {
+        self.tally.objections.insert(Dissent {
+            person: person.id.clone(),
+            statement: one.digest,
+            said: Some(said),
+        });
     }
 
     fn reproduction(&mut self, one: &Signed, person: &Person, said: &Reproduction) -> Result<(), Ignored> {
-        self.is_heard(person, &said.definition, &said.platform)?;
         let question = self.question;
-        if said.image != question.image {
+        if said.entry.image != question.image {
             // An alarm has no age: whoever got something else once has got it.
-            self.object(one, person, said.image, false, said.timestamp);
-            return about(&format!("image {}", said.image));
+            self.object(
+                one,
+                person,
+                Said { got: said.entry.image, disputes: false, timestamp: said.timestamp },
+            );
+            return about(&format!("image {}", said.entry.image));
         }
         // Older votes have the version itself after the colon, even if that is not a valid tag.
         let version = if question.version.is_empty() { "latest" } else { question.version.as_str() };
         let references = [tag(version).as_str(), version]
             .map(|tag| format!("{}/{}:{tag}", self.rules.policy.repository, question.name));
-        if said.name != question.name.as_str()
-            || said.version != question.version
-            || !references.contains(&said.reference)
-        {
-            return about(&format!("{} {}", said.reference, said.version));
+        if said.entry != *question || !references.contains(&said.reference) {
+            return about(&format!("{} {}", said.reference, said.entry.version));
         }
-        let age = i64::from(self.rules.policy.maximum_age.signature_days) * DAY;
-        if question.now.saturating_sub(said.timestamp) > age {
+        if said.timestamp < self.rules.oldest_vote {
             return Err(format!("signed on {}: older than the policy allows", date::show(said.timestamp)));
         }
         // A machine's key lies unattended, so it may raise an alarm but never stand in for a person.
@@ -177,9 +181,9 @@ impl Count<'_> {
         Ok(())
     }
 
-    /// Rules 2 to 6 over what was taken in.
-    pub fn answer(self) -> (Vec<Reason>, Tally) {
-        let Count { question, rules, mut tally, objections, reviews } = self;
+    /// Rules 2, 3 and 5 over what was taken in.
+    fn finish(self) -> Tally {
+        let Count { question, rules, mut tally, settlements, reviews } = self;
         // Of two at one second, the lower fingerprint and engine win, so that the order of files decides nothing.
         tally.all_votes.sort_by_cached_key(|(_, vote)| {
             (
@@ -208,8 +212,8 @@ impl Count<'_> {
                 tally.reviewers.insert(person);
             }
         }
-        let against = objections.against(question, rules).map(Reason::Disagreement);
-        (against.into_iter().chain(tally.too_few(rules.policy, question.name.group())).collect(), tally)
+        settlements.apply(question, rules, &mut tally);
+        tally
     }
 }
 
@@ -226,14 +230,19 @@ impl Tally {
         files.into_iter().map(|(vote, file)| (vote.fingerprint.clone(), file.clone())).unzip()
     }
 
-    /// Every number that does not reach the group's threshold.
-    pub fn too_few(&self, policy: &Policy, group: &str) -> Vec<Reason> {
+    /// Whether the person has proposed or reviewed the definition.
+    pub fn has_opinion(&self, person: &str) -> bool {
+        self.maintainers.contains(person) || self.reviewers.contains(person)
+    }
+
+    /// Rules 4 and 6: every number that does not reach the group's threshold.
+    pub fn too_few(&self, group: &Group) -> Vec<TooFew> {
         let votes = &self.votes;
         let distinct = |fact: fn(&Vote) -> &str| {
             let values: BTreeSet<&str> = votes.iter().map(fact).filter(|value| !value.is_empty()).collect();
             values.len()
         };
-        let group = policy.group(group);
+
         let rules = [
             ("reproducers", votes.len(), group.reproducers),
             ("organisations", distinct(|v| &v.organisation), group.organisations),
@@ -243,9 +252,8 @@ impl Tally {
             ("maintainers", self.maintainers.len(), group.maintainers),
             ("reviewers", self.reviewers.len(), group.reviewers),
         ];
-        let counted = rules.map(|(what, have, need)| (what, u32::try_from(have).unwrap_or(u32::MAX), need));
-        let short = counted.into_iter().filter(|(_, have, need)| have < need);
-        short.map(|(what, have, need)| Reason::TooFew { what, have, need }).collect()
+        let counted = rules.into_iter().map(|(what, have, need)| TooFew { what, have, need });
+        counted.filter(|one| one.have < one.need).collect()
     }
 }
 

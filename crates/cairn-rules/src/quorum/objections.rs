@@ -1,8 +1,10 @@
 //! Rule 2: who got something else, and what the roots settled.
 
-use super::{Question, Rules};
+use super::Rules;
+use crate::past;
 use crate::prelude::*;
-use crate::statement::Settlement;
+use crate::quorum::Tally;
+use crate::statement::{Entry, Settlement};
 use core::fmt;
 
 /// A counting statement of somebody who did not get the image in question.
@@ -53,60 +55,42 @@ impl fmt::Display for Dissent {
     }
 }
 
-/// All of them, and every root's newest word.
-#[derive(Debug, Default)]
-pub(super) struct Objections {
-    raised: BTreeSet<Dissent>,
-    settlements: BTreeMap<String, Word>,
-}
+/// Every root's newest settlement, by person.
+#[derive(Default)]
+pub(super) struct Settlements(BTreeMap<String, Word>);
 
 /// When a root settled, for which image, and what: greater is what counts.
-type Word = (i64, Digest, Vec<String>);
+type Word = (i64, Digest, BTreeSet<String>);
 
-impl Objections {
-    pub fn raise(&mut self, objection: Dissent) {
-        self.raised.insert(objection);
-    }
-
-    /// Keeps a root's newest settlement; of two at one second the one with the greater
-    /// image, then the greater list, so that the order of files decides nothing.
-    pub fn settle(&mut self, root: &str, said: &Settlement) {
+impl Settlements {
+    /// Of two at one second it keeps the one with the greater image, then the greater list, so that the order of
+    /// files decides nothing.
+    pub fn add(&mut self, root: &str, said: &Settlement) {
         let word = (said.timestamp, said.image, said.settles.clone());
-        let newest = match self.settlements.remove(root) {
-            Some(kept) => kept.max(word),
-            None => word,
-        };
-        self.settlements.insert(root.to_owned(), newest);
-    }
-
-    pub fn raised(&self) -> impl Iterator<Item = &Dissent> {
-        self.raised.iter()
-    }
-
-    /// Why the image must not be used, in a sentence; `None` if nothing stands against it.
-    pub fn against(&self, question: &Question, rules: Rules<'_>) -> Option<String> {
-        let image = question.image;
-        let settled_for: BTreeSet<Digest> = self.settlements.values().map(|(_, image, _)| *image).collect();
-        let other = |o: &&Digest| **o != image && self.roots(|s| s.1 == **o) >= rules.root_threshold;
-        if let Some(other) = settled_for.iter().find(other) {
-            return Some(format!("not everybody got this image: the root signers settled for {other}"));
+        if self.0.get(root) < Some(&word) {
+            self.0.insert(root.to_owned(), word);
         }
-        let open: Vec<String> = self.open(question, rules).map(Dissent::to_string).collect();
-        (!open.is_empty()).then(|| format!("not everybody got this image: {}", open.join("; ")))
     }
 
-    /// Those that too few roots have settled for this image by name.
-    pub fn open(&self, question: &Question, rules: Rules<'_>) -> impl Iterator<Item = &Dissent> {
-        self.raised.iter().filter(move |dissent| !self.is_settled(question, &dissent.name(), rules))
-    }
+    /// Decides which of the tally's objections are still open, and so whether the image is disputed.
+    pub fn apply(&self, question: &Entry, rules: Rules<'_>, tally: &mut Tally) {
+        let Entry { definition, image, .. } = *question;
+        let lists_for = |wanted| self.0.values().filter(move |word| word.1 == wanted).map(|word| &word.2);
+        let is_settled = |name: &&String| {
+            lists_for(image).filter(|list| list.contains(*name)).count() >= rules.root_threshold
+        };
+        tally.settled = lists_for(image).flatten().filter(is_settled).cloned().collect();
+        let has_ended = |name: String| {
+            tally.settled.contains(&name) || rules.past.0.contains(&past::settled(definition, image, &name))
+        };
+        tally.open = tally.objections.iter().filter(|one| !has_ended(one.name())).cloned().collect();
 
-    pub fn is_settled(&self, question: &Question, name: &String, rules: Rules<'_>) -> bool {
-        let roots = self.roots(|(_, right, settles)| *right == question.image && settles.contains(name));
-        roots >= rules.root_threshold || rules.past.has_settled(question.definition, question.image, name)
-    }
-
-    /// How many roots' newest settlement is so.
-    fn roots(&self, holds: impl Fn(&Word) -> bool) -> usize {
-        self.settlements.values().filter(|word| holds(word)).count()
+        let others = self.0.values().map(|word| word.1).filter(|other| *other != image);
+        let why = match others.filter(|other| lists_for(*other).count() >= rules.root_threshold).min() {
+            Some(other) => format!("the root signers settled for {other}"),
+            None if tally.open.is_empty() => return,
+            None => Vec::from_iter(tally.open.iter().map(Dissent::to_string)).join("; "),
+        };
+        tally.dispute = Some(format!("not everybody got this image: {why}"));
     }
 }

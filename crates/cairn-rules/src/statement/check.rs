@@ -1,36 +1,32 @@
-//! What a statement must keep to, beyond its members and their types.
+//! What a statement must keep to, beyond its members and their types. Names, sets and maps check themselves.
 
 use super::{Entry, Host, MAX_SETTLED, Root, Snapshot, Statement};
 use crate::prelude::*;
 
 impl Statement {
     pub fn check(&self) -> Result<(), Fault> {
+        time(self.time().unwrap_or_default())?;
         match self {
             Statement::Reproduction(vote) => {
-                fields(&vote.name, &vote.host, vote.timestamp)?;
-                texts([&vote.reference, &vote.creator, &vote.version, &vote.platform])
+                host(&vote.host).and(entry(&vote.entry)).and(texts([&vote.reference, &vote.creator]))
             }
-            Statement::Maintainer(said) | Statement::Review(said) => {
-                package(&said.name).and(time(said.timestamp))
-            }
+            Statement::Maintainer(_) | Statement::Review(_) | Statement::Reinstatement(_) => Ok(()),
             Statement::Dispute(said) => {
-                fields(&said.name, &said.host, said.timestamp).and(texts([&said.platform]))?;
+                host(&said.host).and(texts([&said.platform]))?;
                 Fault::unless([
                     (said.expected != said.got, "`got` must differ from `expected`"),
                     (said.files.len() <= 1000, "`files` has more than 1,000 paths"),
                 ])
             }
             Statement::Settlement(said) => {
-                texts([&said.platform]).and(time(said.timestamp)).and(sorted("settles", &said.settles))?;
+                texts([&said.platform])?;
                 Fault::unless([(said.settles.len() <= MAX_SETTLED, "`settles` must be at most 256 names")])
             }
             Statement::Withdrawal(said) => {
-                entries(&said.entries).and(texts([&said.reason])).and(time(said.timestamp))?;
+                said.entries.iter().try_for_each(entry).and(texts([&said.reason]))?;
                 sorted("entries", said.entries.iter().map(|entry| entry.image))
             }
-            Statement::Reinstatement(said) => {
-                sorted("ends", &said.ends).and(sorted("images", &said.images)).and(time(said.timestamp))
-            }
+
             Statement::Snapshot(said) => snapshot(said),
             Statement::Root(said) => root(said),
             Statement::Set(all) => {
@@ -47,10 +43,8 @@ impl Statement {
 }
 
 fn snapshot(said: &Snapshot) -> Result<(), Fault> {
-    entries(&said.entries).and(time(said.created))?;
-    let objections: Vec<_> = said.objections.iter().map(|one| one.written()).collect();
-    texts(objections.iter().flat_map(|one| [&one.platform, &one.person]))
-        .and(sorted("objections", &objections))?;
+    said.entries.iter().try_for_each(entry)?;
+    texts(said.objections.iter().flat_map(|one| [&one.platform, &one.person]))?;
     sorted("entries", said.entries.iter().map(|entry| (&entry.name, &entry.platform)))?;
     Fault::unless([(
         said.number > 0 && said.expires > said.created,
@@ -59,33 +53,27 @@ fn snapshot(said: &Snapshot) -> Result<(), Fault> {
 }
 
 fn root(said: &Root) -> Result<(), Fault> {
-    let (people, paths) = (said.people.iter().map(|(id, _)| id), said.files.iter().map(|(path, _)| path));
-    texts(people.clone().chain(paths.clone())).and(time(said.expires))?;
-    sorted("people", people).and(sorted("files", paths))?;
+    texts(said.people.keys().chain(said.files.keys())).and(time(said.expires))?;
     // A key that is listed twice would be two votes.
     let mut seen = BTreeSet::new();
     let has_own_keys =
-        said.people.iter().all(|(_, keys)| !keys.is_empty() && keys.iter().all(|key| seen.insert(key)));
+        said.people.values().all(|keys| !keys.is_empty() && keys.iter().all(|key| seen.insert(key)));
     Fault::unless([
         (has_own_keys, "`keys` must have at least one key, and none that stands elsewhere"),
         (
-            (1..=said.people.len() as i64).contains(&said.threshold),
+            (1..=said.people.len()).contains(&said.threshold),
             "`threshold` must be between 1 and the number of people",
         ),
         (said.version > 0, "`version` must be at least 1"),
     ])
 }
 
-fn entries(all: &[Entry]) -> Result<(), Fault> {
-    all.iter().try_for_each(|entry| package(&entry.name).and(texts([&entry.version, &entry.platform])))
+fn entry(entry: &Entry) -> Result<(), Fault> {
+    texts([&entry.version, &entry.platform])
 }
 
-fn fields(name: &str, host: &Host, timestamp: i64) -> Result<(), Fault> {
-    package(name).and(texts([&host.engine, &host.cpu, &host.distribution, &host.kernel])).and(time(timestamp))
-}
-
-fn package(name: &str) -> Result<(), Fault> {
-    Fault::unless([(name.parse::<Name>().is_ok(), "a name must be GROUP/NAME")])
+fn host(host: &Host) -> Result<(), Fault> {
+    texts([&host.engine, &host.cpu, &host.distribution, &host.kernel])
 }
 
 fn time(seconds: i64) -> Result<(), Fault> {

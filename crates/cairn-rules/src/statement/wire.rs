@@ -1,8 +1,8 @@
 //! The JSON of a statement, where it differs from the type.
 
 use super::{
-    Dispute, Host, Opinion, Reinstatement, Reproducer, Reproduction, Root, Settlement, Snapshot, Statement,
-    Withdrawal,
+    Dispute, Entry, Host, Opinion, Reinstatement, Reproducer, Reproduction, Root, Settlement, Snapshot,
+    Statement, Withdrawal,
 };
 use crate::prelude::*;
 
@@ -26,7 +26,7 @@ enum Kind {
     Withdrawal(Withdrawal),
     Reinstatement(Reinstatement),
     Snapshot(Snapshot),
-    Root { version: i64, expires: i64, threshold: i64, people: Vec<RootSigner>, files: Vec<File> },
+    Root { version: i64, expires: i64, threshold: usize, people: Vec<RootSigner>, files: Vec<File> },
     Set { statements: Vec<Statement> },
 }
 
@@ -76,7 +76,7 @@ struct Optional {
 #[derive(Serialize, Deserialize)]
 struct Build {
     role: Reproducer,
-    name: String,
+    name: Name,
     version: String,
     definition: Digest,
     platform: String,
@@ -110,20 +110,8 @@ impl From<Statement> for Document {
 
 impl From<Reproduction> for Document {
     fn from(vote: Reproduction) -> Document {
-        let Reproduction {
-            reference,
-            image,
-            creator,
-            timestamp,
-            role,
-            name,
-            version,
-            definition,
-            platform,
-            host,
-            network,
-            twins,
-        } = vote;
+        let Reproduction { reference, entry, creator, timestamp, role, host, network, twins } = vote;
+        let Entry { name, version, definition, platform, image } = entry;
         let critical = Critical {
             identity: Identity { docker_reference: reference },
             image: Image { docker_manifest_digest: image },
@@ -135,7 +123,8 @@ impl From<Reproduction> for Document {
     }
 }
 
-/// This loses whatever is unknown or superfluous. Readers notice that when they write the statement again.
+/// This loses whatever is unknown or superfluous. Readers notice that when they write the statement again,
+/// as they do a set or a map that was not sorted.
 impl TryFrom<Document> for Statement {
     type Error = &'static str;
 
@@ -162,16 +151,13 @@ impl TryFrom<Document> for Statement {
                 let (reference, image) =
                     (critical.identity.docker_reference, critical.image.docker_manifest_digest);
                 let Build { role, name, version, definition, platform, host } = cairn;
+                let entry = Entry { name, version, definition, platform, image };
                 Statement::Reproduction(Reproduction {
                     reference,
-                    image,
+                    entry,
                     creator,
                     timestamp,
                     role,
-                    name,
-                    version,
-                    definition,
-                    platform,
                     host,
                     network,
                     twins,

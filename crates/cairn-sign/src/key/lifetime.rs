@@ -11,7 +11,7 @@ use cairn_trust::directory::TrustFiles;
 use cairn_trust::envelope::MAX_FILE;
 use cairn_trust::people::{Key, KeyKind, Person};
 use cairn_trust::quorum::CLOCK_SLACK;
-use cairn_trust::statement::{Objection, Statement};
+use cairn_trust::statement::{Ground, Statement};
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Value, value};
 
@@ -119,22 +119,19 @@ impl<'a> Keys<'a> {
     /// What the key has signed in the tree, unless it is dated in the future, and the objections of its owner
     /// that snapshots name.
     fn statements(&self, key: &Key) -> Result<BTreeSet<Digest>> {
-        let Proposal { evidence, keyring, policy, now, .. } = self.proposal;
+        let Proposal { evidence, keyring, now, .. } = self.proposal;
         let mut kept = BTreeSet::new();
         for path in evidence.signature_paths().map_err(doing("read the signatures"))? {
             let bytes = evidence.read(&path, MAX_FILE).map_err(doing("read the signatures"))?;
-            let Ok(signed) = keyring.open(&bytes, &policy.algorithms, &path) else { continue };
+            let Ok(signed) = keyring.open(&bytes, &path) else { continue };
             if signed.fingerprint == key.fingerprint {
-                if latest_time(&signed.statement) <= now + CLOCK_SLACK {
+                if signed.statement.time().is_some_and(|time| time <= now + CLOCK_SLACK) {
                     kept.insert(signed.digest);
                 }
             } else if let Statement::Snapshot(snapshot) = &signed.statement {
-                kept.extend(snapshot.objections.iter().filter_map(|named| match named {
-                    Objection::Dissent { person, statement, .. } if *person == self.person.id => {
-                        Some(*statement)
-                    }
-                    _ => None,
-                }));
+                let own =
+                    snapshot.objections.iter().filter(|one| one.ground() == Ground::Dissent(&self.person.id));
+                kept.extend(own.map(|one| one.statement));
             }
         }
         Ok(kept)
@@ -159,20 +156,6 @@ fn with_date(text: &str, index: usize, field: &str, day: &str) -> Option<String>
     let old = std::mem::replace(date, Value::from(day));
     *date.decor_mut() = old.decor().clone();
     Some(document.to_string())
-}
-
-fn latest_time(statement: &Statement) -> i64 {
-    match statement {
-        Statement::Reproduction(said) => said.timestamp,
-        Statement::Maintainer(said) | Statement::Review(said) => said.timestamp,
-        Statement::Dispute(said) => said.timestamp,
-        Statement::Settlement(said) => said.timestamp,
-        Statement::Withdrawal(said) => said.timestamp,
-        Statement::Reinstatement(said) => said.timestamp,
-        Statement::Snapshot(said) => said.created,
-        Statement::Set(entries) => entries.iter().map(latest_time).max().unwrap_or(i64::MAX),
-        Statement::Root(_) => i64::MAX,
-    }
 }
 
 #[cfg(test)]

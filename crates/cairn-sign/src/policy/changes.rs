@@ -7,7 +7,7 @@ use cairn_core::text::{count, visible_line};
 use cairn_trust::envelope::{self, MAX_FILE};
 use cairn_trust::people::{Person, Role};
 use cairn_trust::statement::{Root, Statement};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const LOST_KEY: &str = "Warning: every root signer must sign each change, so one lost key is final: the team would \
                         have to start over with a new fingerprint. Add another person, or a spare key for each.";
@@ -19,7 +19,7 @@ impl Proposal {
     /// Compares with the accepted root, never with an unsigned one. A file whose earlier version cannot be found
     /// is shown whole.
     pub fn changes(&self, root: &Root, earlier: Earlier<'_>) -> Vec<String> {
-        let fingerprint = Digest::of(&Statement::Root(root.clone()).to_bytes());
+        let fingerprint = root.fingerprint();
         let mut lines =
             vec![format!("Root {}, valid until {}: {fingerprint}", root.version, date::show(root.expires))];
         // "Unchanged" says nothing to somebody who has never seen the root before.
@@ -31,8 +31,7 @@ impl Proposal {
             return lines;
         }
         lines.extend(section("Who signs roots:", accepted.map(signers), &signers(root)));
-        let old: BTreeMap<String, Digest> = accepted.iter().flat_map(|before| before.files.clone()).collect();
-        let new: BTreeMap<String, Digest> = root.files.iter().cloned().collect();
+        let (old, new) = (accepted.map(|before| before.files.clone()).unwrap_or_default(), &root.files);
         let copies =
             accepted.map(|before| self.files.as_listed(&self.evidence, before).0).unwrap_or_default();
         let paths: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
@@ -92,7 +91,7 @@ impl Proposal {
                 Statement::Withdrawal(_) => "withdrawal",
                 _ => return None,
             };
-            let signed = self.keyring.open(&bytes, &self.policy.algorithms, path).ok()?;
+            let signed = self.keyring.open(&bytes, path).ok()?;
             let (Person { id, .. }, key) = self.people.owner(&signed.fingerprint)?;
             let is_affected =
                 has_changed(&format!("keys/{id}/person.toml")) || has_changed(&key.kept_list(id, 1));
@@ -107,36 +106,31 @@ impl Proposal {
     /// Thresholds that the remaining people cannot reach.
     fn shortages(&self, root: &Root) -> Vec<String> {
         let active = |role| self.people.active(role, self.now);
-        let organisations: BTreeSet<&str> =
-            active(Role::Reproducer).map(|person| person.organisation.as_str()).collect();
-        let mut needs = BTreeSet::from([(
-            "maintainers",
-            active(Role::Maintainer).count(),
-            self.policy.snapshot.threshold,
-        )]);
+        let [maintainers, reviewers, reproducers] =
+            [Role::Maintainer, Role::Reviewer, Role::Reproducer].map(|role| active(role).count());
+        let organisations =
+            BTreeSet::from_iter(active(Role::Reproducer).map(|person| &person.organisation)).len();
+        let for_podman = active(Role::Reproducer).filter(|person| person.has_openpgp_key(self.now)).count();
+        let mut needs = BTreeSet::from([("maintainers", maintainers, self.policy.snapshot.threshold)]);
         for (_, group) in self.policy.groups() {
             needs.extend([
-                ("maintainers", active(Role::Maintainer).count(), group.maintainers),
-                ("reviewers", active(Role::Reviewer).count(), group.reviewers),
-                ("reproducers", active(Role::Reproducer).count(), group.reproducers),
-                ("organisations", organisations.len(), group.organisations),
-                (
-                    "reproducers with OpenPGP keys (for podman)",
-                    active(Role::Reproducer).filter(|person| person.has_openpgp_key(self.now)).count(),
-                    group.reproducers,
-                ),
+                ("maintainers", maintainers, group.maintainers),
+                ("reviewers", reviewers, group.reviewers),
+                ("reproducers", reproducers, group.reproducers),
+                ("organisations", organisations, group.organisations),
+                ("reproducers with OpenPGP keys (for podman)", for_podman, group.reproducers),
             ]);
         }
-        let short = needs.into_iter().filter(|(_, have, need)| *have < *need as usize);
+        let short = needs.into_iter().filter(|(_, have, need)| have < need);
         let mut lines: Vec<String> = short
             .map(|(what, have, need)| {
                 format!("Note: new images need {need} {what}, and the team has {have}.")
             })
             .collect();
-        if root.threshold == root.people.len() as i64 && root.people.iter().any(|(_, keys)| keys.len() == 1) {
+        if root.threshold == root.people.len() && root.people.values().any(|keys| keys.len() == 1) {
             lines.push(LOST_KEY.to_owned());
         }
-        let majority = root.people.len() as i64 / 2 + 1;
+        let majority = root.people.len() / 2 + 1;
         if root.threshold < majority {
             let remedy = format!("cairn policy propose --threshold {majority}");
             lines.push(format!(

@@ -37,9 +37,8 @@ impl Proposal {
 
     /// Whether `trust/policy.toml` differs from the one that the accepted root lists.
     pub(super) fn changes_policy(&self) -> bool {
-        let listed =
-            self.files.0.get_key_value("policy.toml").map(|(path, bytes)| (path.clone(), Digest::of(bytes)));
-        !self.accepted.as_ref().zip(listed).is_some_and(|(root, listed)| root.files.contains(&listed))
+        let listed = self.accepted.as_ref().and_then(|root| root.files.get("policy.toml").copied());
+        listed != self.files.0.get("policy.toml").map(|bytes| Digest::of(bytes))
     }
 
     fn present_groups(&self) -> Vec<String> {

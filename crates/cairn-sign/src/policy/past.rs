@@ -57,8 +57,7 @@ impl Proposal {
     pub fn command_to_record(&self, root: &Root) -> Option<String> {
         let days = u32::try_from(root.expires.saturating_sub(self.now + 1) / DAY + 1).ok()?;
         // A command that would fail must not stand in the way of a revocation.
-        let would_work =
-            self.check_names().is_ok() && root.threshold <= self.roots_after(self.now).len() as i64;
+        let would_work = self.check_names().is_ok() && root.threshold <= self.roots_after(self.now).len();
         (would_work && !self.forgotten_by(root).ok()?.is_empty())
             .then(|| format!("cairn policy propose --threshold {} --days {days}", root.threshold))
     }

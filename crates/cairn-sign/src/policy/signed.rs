@@ -13,9 +13,8 @@ use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::directory::{read_root, root_file};
-use cairn_trust::statement::{Root, Statement};
-use std::fs;
-use std::io::ErrorKind;
+use cairn_trust::state_files::read_if_present;
+use cairn_trust::statement::Root;
 use std::path::PathBuf;
 
 /// A root document whose changes its signer has agreed to. Only [`Proposal::show`] makes one.
@@ -36,7 +35,7 @@ impl Proposal {
     ) -> Result<SeenRoot<'a>> {
         let version = root.version;
         if let Some(known) =
-            self.known.filter(|one| version > 1 && one.version == version && one.digest != fingerprint(root))
+            self.known.filter(|one| version > 1 && one.version == version && one.digest != root.fingerprint())
         {
             return Err(twin(version, known.digest, "accepted"));
         }
@@ -59,19 +58,15 @@ impl Proposal {
     /// The other root with this number that the person has signed here.
     fn signed_instead(&self, root: &Root, person: &str) -> Result<Option<Digest>> {
         let Some(file) = self.entry(root, person) else { return Ok(None) };
-        let reading = format!("read {}", file.display());
-        match fs::read_to_string(&file) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
-            text => {
-                let signed: Digest = text.map_err(doing(&reading))?.parse().map_err(doing(&reading))?;
-                Ok(Some(signed).filter(|signed| *signed != fingerprint(root)))
-            }
-        }
+        let Some(bytes) = read_if_present(&file)? else { return Ok(None) };
+        let signed: Digest =
+            String::from_utf8_lossy(&bytes).parse().map_err(doing(format!("read {}", file.display())))?;
+        Ok(Some(signed).filter(|signed| *signed != root.fingerprint()))
     }
 
     pub(super) fn remember_signed(&self, seen: &SeenRoot<'_>) -> Result<()> {
         match self.entry(seen.root, seen.person) {
-            Some(file) => write_whole(&file, fingerprint(seen.root).to_string().as_bytes()),
+            Some(file) => write_whole(&file, seen.root.fingerprint().to_string().as_bytes()),
             None => Ok(()),
         }
     }
@@ -79,7 +74,7 @@ impl Proposal {
     /// Notes the unfinished document that `root` is about to replace, because git may never have seen it.
     pub(super) fn remember_abandoned(&self, root: &Root) -> Result<()> {
         match self.newest.as_ref().filter(|old| old.version == root.version) {
-            Some(old) => write_whole(&self.abandoned(fingerprint(old)), b""),
+            Some(old) => write_whole(&self.abandoned(old.fingerprint()), b""),
             None => Ok(()),
         }
     }
@@ -92,10 +87,6 @@ impl Proposal {
     fn abandoned(&self, root: Digest) -> PathBuf {
         self.signed_roots.join("abandoned").join(root.hex())
     }
-}
-
-fn fingerprint(root: &Root) -> Digest {
-    Digest::of(&Statement::Root(root.clone()).to_bytes())
 }
 
 fn twin(version: i64, other: Digest, verb: &str) -> Failure {

@@ -2,11 +2,11 @@
 
 use cairn_core::digest::Digest;
 use cairn_trust::freshness::Stale;
+use cairn_trust::inputs;
 use cairn_trust::judge::Judge;
-use cairn_trust::quorum::{self, Question};
 use cairn_trust::roots::Unaccepted;
+use cairn_trust::statement::Entry;
 use cairn_trust::subject::Subject;
-use cairn_trust::{history, inputs};
 
 /// A package as a complete snapshot lists it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -28,15 +28,15 @@ impl Release {
         {
             return Vec::new();
         }
-        let older = judge.history().into_iter().flat_map(|history| history.snapshots().rev());
+
         let mut releases: Vec<Release> = Vec::new();
-        for snapshot in judge.last_complete().into_iter().chain(older) {
-            let Some(entry) = history::listed(snapshot, &subject.name, subject.platform.as_str()) else {
+        for snapshot in judge.last_complete().into_iter().chain(judge.releases().rev()) {
+            let Some(entry) = snapshot.listed(&subject.name, subject.platform.as_str()) else {
                 continue;
             };
             let (definition, image) = (entry.definition, entry.image);
             if releases.last().is_none_or(|newer| (newer.definition, newer.image) != (definition, image)) {
-                let text = inputs::text(&judge.trust.evidence, &definition);
+                let text = judge.trust.evidence.text(&definition);
                 releases.push(Release { snapshot: snapshot.number, definition, image, text });
             }
         }
@@ -45,12 +45,11 @@ impl Release {
 
     /// Whether it has all its proposals and reviews. A snapshot can list a definition that lacks them.
     pub fn was_read(&self, judge: &Judge, subject: &Subject) -> bool {
-        let question = Question { definition: self.definition, ..subject.question(self.image, judge.now) };
-        let found = judge.trust.signatures(&subject.name, &self.definition).unwrap_or_default();
-        let (_, tally) = quorum::shortfall(&question, &found.signed, judge.trust.rules());
-        let group = judge.trust.policy.group(subject.name.group());
-        tally.maintainers.len() >= group.maintainers as usize
-            && tally.reviewers.len() >= group.reviewers as usize
+        let tally = judge
+            .tally(&Entry { definition: self.definition, ..subject.entry(self.image) })
+            .unwrap_or_default();
+        let group = judge.trust.policy.of(&subject.name);
+        tally.maintainers.len() >= group.maintainers && tally.reviewers.len() >= group.reviewers
     }
 
     /// Whether the two definitions differ at most in the images of their inputs.

@@ -86,7 +86,7 @@ fn fields(person: &str, change: &Change<'_>) -> Vec<String> {
             (definition_fields(person, subject), format!("{bases} {}", comparison.has_read_base))
         }
         Change::Listing { name, what, .. } => {
-            ([name, person, NO_DEFINITION].map(str::to_owned).into(), what.clone())
+            ([name.as_str(), person, NO_DEFINITION].map(str::to_owned).into(), what.clone())
         }
     };
     fields.extend([change.platform().to_string(), Digest::of(comparison.as_bytes()).hex()]);

@@ -2,7 +2,7 @@
 
 use super::Session;
 use cairn_build::Builder;
-use cairn_build::record::BuildRecord;
+use cairn_build::record::{BuildRecord, Origin};
 use cairn_build::reproduce;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::subject::Subject;
@@ -16,7 +16,7 @@ impl Session<'_> {
         let failure = Failure::failed(format!("{name} must be built again, because {doubt}"))
             .suggest(format!("build --rebuild {name}"));
         self.desk.rebuild(&record).map_err(|why| failure.clone().cause(why.line()))?;
-        self.built_here(subject)?.filter(|record| self.doubt(record).is_none()).ok_or(failure)
+        self.record(Origin::Built, subject)?.filter(|record| self.doubt(record).is_none()).ok_or(failure)
     }
 
     fn doubt(&self, record: &BuildRecord) -> Option<&'static str> {

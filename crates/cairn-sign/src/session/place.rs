@@ -4,11 +4,10 @@
 //! not: it stands until the roots settle it, also if its author has changed his mind.
 
 use super::Session;
-use crate::signature_file::write;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::Result;
-use cairn_trust::quorum::{Dissent, Signed, open};
+use cairn_trust::quorum::{self, Signed};
 use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 use std::collections::BTreeSet;
@@ -17,7 +16,7 @@ use std::collections::BTreeSet;
 fn objects(statement: &Statement, image: Digest) -> Option<Digest> {
     match statement {
         Statement::Dispute(said) => Some(said.got),
-        Statement::Reproduction(said) => Some(said.image).filter(|got| *got != image),
+        Statement::Reproduction(said) => Some(said.entry.image).filter(|got| *got != image),
         _ => None,
     }
 }
@@ -37,14 +36,15 @@ impl Session<'_> {
         let objections: Vec<(&Signed, Digest)> =
             found.signed.iter().filter_map(|s| Some((s, objects(&s.statement, image)?))).collect();
         if let Some(got) = objects(statement, image) {
-            let open = open(&subject.question(image, self.now), &found.signed, self.trust.rules());
-            let open: BTreeSet<String> = open.iter().map(Dissent::name).collect();
+            let open = quorum::count(&subject.entry(image), &found.signed, self.trust.rules(self.now)).open;
             let me = &self.signer.person.id;
-            let same = |(signed, other): &&(&Signed, Digest)| {
-                let kinds = [&signed.statement, statement].map(|s| matches!(s, Statement::Dispute(_)));
-                *other == got && kinds[0] == kinds[1] && open.contains(&format!("{me} {}", signed.digest))
+            let is_dispute = |statement: &Statement| matches!(statement, Statement::Dispute(_));
+            let is_same = |(signed, other): &(&Signed, Digest)| {
+                *other == got
+                    && is_dispute(&signed.statement) == is_dispute(statement)
+                    && open.iter().any(|one| (&one.person, one.statement) == (me, signed.digest))
             };
-            if objections.iter().any(|o| same(&o)) {
+            if objections.iter().any(is_same) {
                 self.restore_lost_files()?;
                 return Ok(None);
             }
@@ -57,15 +57,7 @@ impl Session<'_> {
 
     /// Signs a statement into `directory/name`.
     pub(super) fn write_in(&mut self, directory: &str, name: &str, statement: &Statement) -> Result<()> {
-        let algorithms = &self.trust.policy.algorithms;
-        write(
-            &self.signer,
-            (&self.trust.keyring, algorithms),
-            &self.trust.evidence,
-            directory,
-            name,
-            statement,
-        )?;
+        self.signer.write(&self.trust.keyring, &self.trust.evidence, directory, name, statement)?;
         self.written += 1;
         self.gate.judge()?.remember_signed(&format!("{directory}/{name}"), statement)
     }

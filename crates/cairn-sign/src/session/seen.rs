@@ -36,7 +36,7 @@ impl Seen {
         if !self.definitions.contains(&subject.definition) {
             return Err(not_shown(subject.name.as_str()));
         }
-        Ok(Opinion { name: subject.name.to_string(), definition: subject.definition, timestamp })
+        Ok(Opinion { name: subject.name.clone(), definition: subject.definition, timestamp })
     }
 
     pub(super) fn require_snapshot(&self) -> Result<()> {

@@ -6,7 +6,7 @@ use cairn_core::failure::Result;
 use cairn_trust::directory::SETS;
 use cairn_trust::expiry;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::{Signed, shortfall};
+use cairn_trust::quorum::{self, Signed};
 use cairn_trust::statement::Statement;
 use cairn_trust::subject::Subject;
 
@@ -71,7 +71,7 @@ impl Session<'_> {
         let mine: Vec<Signed> = found.signed.iter().filter(is_mine).cloned().collect();
         let soon = self.now + expiry::notice(self.trust.policy.maximum_age.signature_days);
         let counts = |at: i64| {
-            let (_, tally) = shortfall(&subject.question(image, at), &mine, self.trust.rules());
+            let tally = quorum::count(&subject.entry(image), &mine, self.trust.rules(at));
             tally.votes.iter().any(|vote| self.gate.accepts_twins(vote.said.twins))
                 || !tally.machines.is_empty()
         };

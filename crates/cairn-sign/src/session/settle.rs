@@ -7,8 +7,8 @@ use super::Session;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::directory::signature_directory;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::{CLOCK_SLACK, Dissent, Question, objections};
-use cairn_trust::statement::{Settlement, Statement};
+use cairn_trust::quorum::{self, CLOCK_SLACK, Dissent};
+use cairn_trust::statement::{Entry, Settlement, Statement};
 use cairn_trust::subject::Subject;
 
 impl Session<'_> {
@@ -17,8 +17,7 @@ impl Session<'_> {
         let image = image.parse().map_err(|_| Failure::usage(format!("{image} is not an image digest")))?;
         self.needs(Role::Root)?;
         let judge = self.gate.judge()?;
-        // What a snapshot names is settled, too, if its file is gone.
-        let question = Question { named: judge.named.clone(), ..subject.question(image, self.now) };
+        let question = subject.entry(image);
         let others = judge.disputed_elsewhere(&question).map_err(doing("read signatures/"))?;
         for (other, _) in &others {
             let settlement = Statement::Settlement(self.settlement(other)?);
@@ -37,14 +36,13 @@ impl Session<'_> {
     }
 
     /// Says what it settles.
-    fn settlement(&self, question: &Question) -> Result<Settlement> {
-        let Question { name, definition, platform, image, .. } = question.clone();
+    fn settlement(&self, question: &Entry) -> Result<Settlement> {
+        let Entry { name, definition, platform, image, .. } = question.clone();
         let found = self.trust.signatures(&name, &definition).map_err(doing("read signatures/"))?;
-        let raised = objections(question, &found.signed, self.trust.rules());
+        // What a snapshot names is settled, too, if its file is gone.
+        let raised = quorum::count(question, &found.signed, self.gate.judge()?.rules()).objections;
         raised.iter().for_each(|objection| self.output.note(&format!("{name}: settles: {objection}")));
-        let mut settles: Vec<String> = raised.iter().map(Dissent::name).collect();
-        settles.sort();
-        settles.dedup();
+        let settles = raised.iter().map(Dissent::name).collect();
         // Clients remember the one that this replaces, and take the newer of the two.
         let own = found.signed.iter().filter(|one| one.fingerprint == self.signer.key.fingerprint);
         let timestamp = own.fold(self.now, |time, one| match &one.statement {

@@ -6,12 +6,10 @@ use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_trust::freshness::{Candidate, Stale};
-use cairn_trust::history::listed;
 use cairn_trust::inputs;
-use cairn_trust::judge::{Judge, entry};
+use cairn_trust::judge::Judge;
 use cairn_trust::people::Role;
-use cairn_trust::quorum::{Question, decide};
-use cairn_trust::statement::{Objection, Snapshot, Statement};
+use cairn_trust::statement::{Entry, Ground, Objection, Snapshot, Statement};
 use cairn_trust::trust_state::TrustState;
 
 impl Session<'_> {
@@ -26,13 +24,13 @@ impl Session<'_> {
         self.needs(Role::Maintainer)?;
         self.refuse_broken()?;
         // The votes of this very session count.
-        let judge = self.gate.judge()?.reopen().map_err(|error| Failure::from(&error))?;
+        let judge = self.gate.judge()?.reopen()?;
         let held = hold::platforms(self.gate, &judge, named)?;
         for (platform, condition) in &held {
             self.output.note(&format!("{platform} keeps its released images until {condition}."));
         }
         let content = Content::holding(self.gate, &judge, named, &Vec::from_iter(held.into_keys()))?;
-        if let Some(Question { name, platform, .. }) = self.locked_out(&judge, &content) {
+        if let Some(Entry { name, platform, .. }) = self.locked_out(&judge, &content) {
             self.desk.confirm_lockout(&format!(
                 "{name} lacks signatures for {platform}, so completing the snapshot now locks out its users"
             ))?;
@@ -41,25 +39,16 @@ impl Session<'_> {
     }
 
     /// An image without enough signatures that would replace a released one if this signer signed `content`.
-    fn locked_out(&self, judge: &Judge, content: &Content) -> Option<Question> {
+    fn locked_out<'a>(&self, judge: &Judge, content: &'a Content) -> Option<&'a Entry> {
         let in_force = judge.snapshot().ok()?;
         let signers = content.signed_as(judge).into_iter().flat_map(|one| &one.signers);
         let others = signers.filter(|person| **person != self.signer.person.id).count();
-        if others + 1 < judge.trust.policy.snapshot.threshold as usize {
+        if others + 1 < judge.trust.policy.snapshot.threshold {
             return None;
         }
         let is_replacement =
-            |one: &Question| listed(in_force, &one.name, &one.platform).is_some_and(|old| *old != entry(one));
-        let is_short = |one: &Question| {
-            let found = judge.trust.signatures(&one.name, &one.definition).unwrap_or_default();
-            decide(one, &found.signed, judge.trust.rules()).is_err()
-        };
-        content
-            .entries
-            .iter()
-            .filter_map(|one| Question::about(one, self.now))
-            .filter(is_replacement)
-            .find(is_short)
+            |one: &Entry| in_force.listed(&one.name, &one.platform).is_some_and(|old| old != one);
+        content.entries.iter().find(|one| is_replacement(one) && !judge.passes(one))
     }
 
     pub(super) fn sign_content(&mut self, content: Content, memory: TrustState) -> Result<Snapshot> {
@@ -70,8 +59,8 @@ impl Session<'_> {
         let is_new =
             |one: &&Objection| judge.last_complete().is_none_or(|last| !last.objections.contains(one));
         for one in content.objections.iter().filter(is_new) {
-            if let Objection::Withdrawal { image, reason, .. } = one {
-                self.output.note(&format!("{image} is withdrawn: {reason}"));
+            if let Ground::Withdrawal(reason) = one.ground() {
+                self.output.note(&format!("{} is withdrawn: {reason}", one.statement));
             }
         }
         let is_open =
@@ -143,7 +132,7 @@ impl Session<'_> {
         for subject in
             self.gate.platforms().flat_map(|gate| gate.subjects()).filter(|subject| subject.image.is_some())
         {
-            if inputs::text(evidence, &subject.definition).is_none() {
+            if evidence.text(&subject.definition).is_none() {
                 write_whole(&evidence.path(&inputs::path(&subject.definition)), subject.text.as_bytes())?;
             }
         }

@@ -2,22 +2,21 @@
 
 use super::Session;
 use crate::{host, in_toto};
-use cairn_build::listing;
 use cairn_build::record::{BuildRecord, Origin};
-use cairn_build::reproduce;
+use cairn_build::{listing, reproduce};
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
 use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
-use cairn_trust::directory;
-use cairn_trust::gate::Accept;
-use cairn_trust::inputs;
+use cairn_trust::gate::{Accept, Gate};
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Dispute, Reproducer, Reproduction, Statement};
+use cairn_trust::pins::Pin;
+use cairn_trust::statement::{Dispute, Entry, Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status;
+use cairn_trust::{directory, inputs};
 use std::path::PathBuf;
 
 const CREATOR: &str = concat!("cairn ", env!("CARGO_PKG_VERSION"));
@@ -34,7 +33,7 @@ impl Session<'_> {
         if !self.signer.person.is_machine() {
             self.needs(Role::Reproducer)?;
         }
-        let Some(record) = self.built_here(subject)? else {
+        let Some(record) = self.record(Origin::Built, subject)? else {
             if named {
                 return Err(Failure::failed(format!(
                     "{} was not built here from its current definition",
@@ -72,7 +71,7 @@ impl Session<'_> {
             return Ok(Some(Failure::failed(what).suggest(format!("reproduce {name}"))));
         }
         // Whoever chose the bytes of an input could have chosen this result, however many people reproduce it.
-        if let Some(pin) = self.gate.pins(name).iter().find(|pin| pin.permit(Accept::Unsigned).is_err()) {
+        if let Some(pin) = unsound_pin(self.gate, name) {
             let what = format!("{name} rests on {pin}, which is not trusted: {}", pin.verdict().summary());
             return Ok(Some(Failure::failed(what).suggest("pin    # moves to the current images")));
         }
@@ -89,20 +88,21 @@ impl Session<'_> {
         }
         let reproduction = self.reproduction(subject, record);
         if self.in_toto {
-            self.link(subject, &reproduction)?;
+            // No verifier of ours reads this copy of the vote.
+            let signed = self.signer.sign_openpgp(in_toto::link(&reproduction.entry).as_bytes())?;
+            write_whole(&self.link_path(subject), &signed)?;
         }
         self.write(subject, "reproduction", &Statement::Reproduction(reproduction))
     }
 
-    /// The record of a local build of this definition; never one of a downloaded image.
-    pub(super) fn built_here(&self, subject: &Subject) -> Result<Option<BuildRecord>> {
-        BuildRecord::load(self.store, Origin::Built, &subject.definition)
-            .map_err(doing("read the build records"))
+    /// The record of an image of this definition in the store. Only [`Origin::Built`] is this machine's own.
+    pub(super) fn record(&self, origin: Origin, subject: &Subject) -> Result<Option<BuildRecord>> {
+        BuildRecord::load(self.store, origin, &subject.definition).map_err(doing("read the build records"))
     }
 
     /// An image below the subject that is neither trusted nor built here from such images.
     fn unvouched_input(&mut self, subject: &Subject) -> Result<Option<Name>> {
-        let (store, cross) = (self.store, inputs::cross_packages(&subject.text));
+        let cross = inputs::cross_packages(&subject.text);
         let (own, amd64) = (self.gate.on(subject.platform), self.gate.on(Platform::Amd64));
         for (gate, (name, image)) in
             subject.needs.iter().map(|input| (own, input)).chain(cross.iter().map(|input| (amd64, input)))
@@ -111,19 +111,13 @@ impl Session<'_> {
                 continue;
             }
             let Some(input) = gate.subject(name) else { return Ok(Some(name.clone())) };
-            let has = |origin: Origin| -> Result<bool> {
-                let record = BuildRecord::load(store, origin, &input.definition)
-                    .map_err(doing("read the build records"))?;
-                Ok(record.is_some_and(|record| record.image == *image))
-            };
-            let pins_are_sound = gate.pins(name).iter().all(|pin| pin.permit(Accept::Unsigned).is_ok());
-            let fault = if pins_are_sound && has(Origin::Built)? {
-                self.unvouched_input(input)?
-            } else {
-                Some(name.clone())
+            let has = |origin| {
+                self.record(origin, input).map(|record| record.is_some_and(|record| record.image == *image))
             };
             // A machine's vote makes no image trusted, so it may rest on any download that nobody has rejected.
             let was_accepted = has(Origin::Pulled)? || self.signer.person.is_machine();
+            let is_own = unsound_pin(gate, name).is_none() && has(Origin::Built)?;
+            let fault = if is_own { self.unvouched_input(input)? } else { Some(name.clone()) };
             if fault.is_some() && !others_vouch(gate.verdict(name).status(), was_accepted) {
                 return Ok(fault);
             }
@@ -141,14 +135,15 @@ impl Session<'_> {
                 subject.name,
                 layout::tag(&record.version)
             ),
-            image: record.image,
+            entry: Entry {
+                version: record.version.clone(),
+                platform: record.platform.clone(),
+                ..subject.entry(record.image)
+            },
             creator: CREATOR.to_owned(),
             timestamp: self.now,
             role: if machine { Reproducer::Machine } else { Reproducer::Person },
-            name: subject.name.to_string(),
-            version: record.version.clone(),
-            definition: subject.definition,
-            platform: record.platform.clone(),
+
             host: host::facts(record),
             network: record.had_network(),
             twins: record.twins(),
@@ -169,7 +164,7 @@ impl Session<'_> {
         // The second build of `reproduce` is not kept.
         let files = if self.store.has_blob(&got) { self.differing(expected, got)? } else { Vec::new() };
         let dispute = Dispute {
-            name: subject.name.to_string(),
+            name: subject.name.clone(),
             definition: subject.definition,
             platform: record.platform.clone(),
             expected,
@@ -191,17 +186,14 @@ impl Session<'_> {
         listing::differing(self.store, recorded.as_ref(), &local).map_err(doing("list the files that differ"))
     }
 
-    /// The vote once more, as in-toto reads it. It lies beside the vote and no verifier
-    /// of ours reads it.
-    fn link(&mut self, subject: &Subject, vote: &Reproduction) -> Result<()> {
-        let signed = self.signer.sign_openpgp(in_toto::link(vote).as_bytes())?;
-        write_whole(&self.link_path(subject), &signed)
-    }
-
     pub(super) fn link_path(&self, subject: &Subject) -> PathBuf {
         let directory = directory::signature_directory(&subject.name, &subject.definition);
         self.trust.evidence.path(&directory).join(self.signer.link_name())
     }
+}
+
+fn unsound_pin<'a>(gate: &'a Gate, name: &Name) -> Option<&'a Pin> {
+    gate.pins(name).iter().find(|pin| pin.permit(Accept::Unsigned).is_err())
 }
 
 /// Whether a vote may rest on an input that this machine cannot vouch for itself.

@@ -7,7 +7,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::platform::Platform;
 use cairn_trust::directory::WITHDRAWALS;
 use cairn_trust::people::Role;
-use cairn_trust::statement::{Entry, Objection, Reinstatement, Snapshot, Statement, Withdrawal};
+use cairn_trust::statement::{Entry, Ground, Objection, Reinstatement, Snapshot, Statement, Withdrawal};
 use cairn_trust::trust_state::TrustState;
 use cairn_trust::verdict::Status;
 use cairn_trust::withdrawals;
@@ -50,7 +50,9 @@ impl Session<'_> {
     ) -> Result<Snapshot> {
         let (gate, judge) = (self.gate, self.gate.judge()?);
         let mut named = judge.named.clone();
-        entries.iter().for_each(|entry| withdrawals::add(&mut named, Objection::withdrawal(entry, reason)));
+        entries.iter().for_each(|entry| {
+            withdrawals::add(&mut named, Objection::new(entry, Ground::Withdrawal(reason)))
+        });
         if !hold::goes_beyond(gate, judge, &self.signer.person.id, entries) {
             return self.sign_tree(&named, memory);
         }
@@ -61,15 +63,13 @@ impl Session<'_> {
     fn reinstate(&mut self, entries: &[Entry], memory: TrustState) -> Result<Snapshot> {
         self.show(&[], true)?;
         let judge = self.gate.judge()?;
-        let images = Vec::from_iter(BTreeSet::from_iter(entries.iter().map(|entry| entry.image)));
+        let images = BTreeSet::from_iter(entries.iter().map(|entry| entry.image));
         let is_removed = |entry: &Entry| {
             let gate = self.gate.on(entry.platform.parse().unwrap_or_default());
-            entry.name.parse().is_ok_and(|name| {
-                let verdict = gate.verdict_on(&name, entry.image);
-                verdict.status() == Status::Withdrawn
-                    && !verdict.is_inherited()
-                    && gate.recorded().get(&name) != Some(&entry.image)
-            })
+            let verdict = gate.verdict_on(&entry.name, entry.image);
+            verdict.status() == Status::Withdrawn
+                && !verdict.is_inherited()
+                && gate.recorded().get(&entry.name) != Some(&entry.image)
         };
         let is_meant =
             |named: &Objection| named.withdrawn_image().is_some_and(|image| images.contains(&image));
@@ -82,7 +82,7 @@ impl Session<'_> {
                 .hint("to bring an image back, restore its definition and release it again"));
         }
         if !ends.is_empty() {
-            let said = Reinstatement { ends: ends.into_iter().collect(), images, timestamp: self.now };
+            let said = Reinstatement { ends, images, timestamp: self.now };
             self.add_to(WITHDRAWALS, "reinstatement", &Statement::Reinstatement(said))?;
         }
         self.sign_tree(&others, memory)

@@ -2,7 +2,7 @@
 
 use super::Session;
 use cairn_core::atomic::write_whole;
-use cairn_core::failure::{Failure, Kind, Result};
+use cairn_core::failure::{Failure, Kind, Result, doing};
 use cairn_trust::envelope::Keyring;
 use cairn_trust::statement::{Reproducer, Reproduction, Statement};
 use cairn_trust::subject::Subject;
@@ -33,10 +33,9 @@ impl Session<'_> {
             .suggest(format!("diff {expected} {}", record.image)));
         }
         let said = Reproduction { role: Reproducer::Witness, ..self.reproduction(subject, &record) };
-        let (bytes, mut keyring) = (self.signer.sign(&Statement::Reproduction(said))?, Keyring::default());
-        let algorithms = &self.trust.policy.algorithms;
-        let opened = keyring.add_file(key, algorithms).and_then(|_| keyring.open(&bytes, algorithms, ""));
-        opened.map_err(|why| Failure::failed("no verifier would accept this signature").because(&why))?;
+        let mut keyring = Keyring::new(self.trust.policy.algorithms.clone());
+        keyring.add_file(key).map_err(doing("use this key"))?;
+        let bytes = self.signer.sign_for(&keyring, &Statement::Reproduction(said))?;
         write_whole(&key_path, key)?;
         write_whole(&path, &bytes)?;
         self.written += 1;

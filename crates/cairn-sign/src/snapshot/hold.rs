@@ -6,9 +6,7 @@ use cairn_core::platform::Platform;
 use cairn_core::tree::Name;
 use cairn_trust::expiry;
 use cairn_trust::gate::Gate;
-use cairn_trust::history::listed;
-use cairn_trust::judge::{Judge, entry};
-use cairn_trust::quorum::{Question, decide, shortfall};
+use cairn_trust::judge::Judge;
 use cairn_trust::statement::{Entry, Objection};
 use cairn_trust::verdict::Status;
 use std::collections::{BTreeMap, BTreeSet};
@@ -55,32 +53,25 @@ fn blocked_update<'a>(gate: &'a Gate, judge: &Judge, named: &[Objection]) -> Res
     let could_complete = judge.trust.policy.snapshot.threshold == 1
         || judge.recent.iter().any(|one| one.seen.number > release.number);
     let is_ending = deadline.is_due && deadline.days_left < expiry::LAST_DAYS;
-    let passes = |entry| {
-        let question = Question::about(entry, judge.now)?;
-        let found = judge.trust.signatures(&question.name, &question.definition).ok()?;
-        decide(&question, &found.signed, judge.trust.rules()).ok()
-    };
     // A new root can leave the release without enough signers, while its images keep their votes.
-    let lacks_signers = judge.snapshot().is_err() && release.entries.iter().any(|one| passes(one).is_some());
+    let lacks_signers = judge.snapshot().is_err() && release.entries.iter().any(|one| judge.passes(one));
     let cannot_wait = could_complete && (is_ending || lacks_signers);
     let mut blocked = BTreeSet::new();
     for subject in gate.subjects() {
-        let (name, Some(image)) = (&subject.name, subject.image) else { continue };
-        let question = subject.question(image, judge.now);
-        let released = listed(release, name, &question.platform);
-        if released == Some(&entry(&question)) {
-            continue;
-        }
-        let found = judge.trust.signatures(name, &subject.definition).map_err(doing("read signatures/"))?;
+        let Some(entry) = subject.recorded().filter(|entry| !release.lists(entry)) else { continue };
+        let (name, disputes) = (&subject.name, judge.disputed(&entry).map_err(doing("read signatures/"))?);
         let is_blocked = subject.needs.keys().any(|input| blocked.contains(input))
             || gate.verdict(name).status().is_rejected()
-            || named.iter().any(|one| one.withdrawn_image() == Some(image))
-            || !judge.disputed(&question).map_err(doing("read signatures/"))?.is_empty()
-            || cannot_wait && decide(&question, &found.signed, judge.trust.rules()).is_err();
+            || named.iter().any(|one| one.withdrawn_image() == Some(entry.image))
+            || !disputes.is_empty()
+            || cannot_wait && !judge.passes(&entry);
         if !is_blocked {
             continue;
         }
-        if released.is_some_and(|old| !gate.verdict_on(name, old.image).status().is_rejected()) {
+        if release
+            .listed(name, &entry.platform)
+            .is_some_and(|old| !gate.verdict_on(name, old.image).status().is_rejected())
+        {
             return Ok(Some(name));
         }
         blocked.insert(name);
@@ -93,13 +84,8 @@ fn lagging(gate: &Gate, judge: &Judge) -> Result<Vec<Platform>> {
     let used: Vec<&Gate> = gate.platforms().filter(|gate| !gate.recorded().is_empty()).collect();
     let [first, second] = used[..] else { return Ok(Vec::new()) };
     let (a, b) = (lag(first, judge)?, lag(second, judge)?);
-    let mut held = Vec::new();
-    for (gate, own, other) in [(first, a, b), (second, b, a)] {
-        if own.is_held(other) {
-            held.push(gate.platform());
-        }
-    }
-    Ok(held)
+    let held = [(first, a.is_held(b)), (second, b.is_held(a))].into_iter().filter(|(_, is_held)| *is_held);
+    Ok(held.map(|(gate, _)| gate.platform()).collect())
 }
 
 /// Whether the tree's snapshot would do more than this person has agreed to: release a definition that they have
@@ -108,15 +94,13 @@ pub fn goes_beyond(gate: &Gate, judge: &Judge, person: &str, withdrawn: &[Entry]
     let Some(released) = judge.last_complete() else { return false };
     let is_dropped = |entry: &Entry| {
         let gate = gate.on(entry.platform.parse().unwrap_or_default());
-        let recorded = entry.name.parse().ok().and_then(|name| gate.subject(&name)?.image);
+        let recorded = gate.subject(&entry.name).and_then(|subject| subject.image);
         recorded.is_none() && !withdrawn.iter().any(|one| one.image == entry.image)
     };
     let has_unseen = |gate: &Gate| {
         changes(gate, judge).any(|(question, _)| {
             let verdict = gate.verdict(&question.name);
-            let has_signed =
-                verdict.tally.maintainers.contains(person) || verdict.tally.reviewers.contains(person);
-            !has_signed || verdict.status() != Status::Unvouched
+            !verdict.tally.has_opinion(person) || verdict.status() != Status::Unvouched
         })
     };
     released.entries.iter().any(is_dropped)
@@ -127,11 +111,7 @@ fn lag(gate: &Gate, judge: &Judge) -> Result<Lag> {
     let mut worst = Lag::None;
     for (question, released) in changes(gate, judge) {
         let Some(released) = released else { continue };
-        let found = judge
-            .trust
-            .signatures(&question.name, &question.definition)
-            .map_err(doing("read signatures/"))?;
-        let (_, tally) = shortfall(&question, &found.signed, judge.trust.rules());
+        let tally = judge.tally(&question).map_err(doing("read signatures/"))?;
         // Nobody will vote for what is built on a withdrawn image.
         if tally.votes.is_empty() && gate.verdict(&question.name).status() != Status::Withdrawn {
             worst = worst.max(if released.image == question.image { Lag::Unbuilt } else { Lag::Unvoted });
@@ -141,14 +121,11 @@ fn lag(gate: &Gate, judge: &Judge) -> Result<Lag> {
 }
 
 /// The recorded images that the last release does not list and nobody has withdrawn, each with what it lists instead.
-fn changes<'a>(gate: &'a Gate, judge: &'a Judge) -> impl Iterator<Item = (Question, Option<&'a Entry>)> {
+fn changes<'a>(gate: &'a Gate, judge: &'a Judge) -> impl Iterator<Item = (Entry, Option<&'a Entry>)> {
     gate.subjects().iter().filter_map(|subject| {
-        let question = subject.question(subject.image?, judge.now);
-        let released = listed(judge.last_complete()?, &subject.name, &question.platform);
-        if released == Some(&entry(&question)) || judge.withdrawal(question.image).is_some() {
-            return None;
-        }
-        Some((question, released))
+        let (entry, last) = (subject.recorded()?, judge.last_complete()?);
+        let released = last.listed(&entry.name, &entry.platform);
+        (released != Some(&entry) && !judge.names_withdrawn(entry.image)).then_some((entry, released))
     })
 }
 

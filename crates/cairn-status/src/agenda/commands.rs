@@ -1,8 +1,8 @@
 //! One person's tasks as the fewest commands.
 
 use super::{Agenda, Duty, Task};
-use crate::impact::built_here;
-use cairn_build::record::{BuildRecord, Origin};
+use crate::impact::{built_here, records};
+use cairn_build::record::Origin;
 use cairn_build::reproduce;
 use cairn_core::failure::Result;
 use cairn_core::hint::{Hint, Scope};
@@ -105,10 +105,10 @@ impl Agenda {
             {
                 reading.push(cairn(platform, &format!("review --as {person} --due")));
             }
-            let duties = [Duty::Propose, Duty::Review, Duty::Vote]
-                .into_iter()
-                .filter(|duty| !subjects(*duty).is_empty());
-            let flags: String = duties.flat_map(|duty| [" --", duty.name()]).collect();
+            let flags = [(Duty::Propose, " --propose"), (Duty::Review, " --review"), (Duty::Vote, " --vote")];
+            let flags = String::from_iter(
+                flags.into_iter().filter(|(duty, _)| !subjects(*duty).is_empty()).map(|(_, flag)| flag),
+            );
             if !flags.is_empty() {
                 signing.push(cairn(platform, &format!("sign --as {person}{flags}")));
             }
@@ -177,10 +177,8 @@ fn builds<'a>(
         wanted.extend(disputed);
         wanted.retain(|subject| built_here(store, subject).is_none());
         // An ordinary build would take the image that came from elsewhere.
-        let is_foreign = |subject: &mut &Subject| {
-            let has = |origin| matches!(BuildRecord::load(store, origin, &subject.definition), Ok(Some(_)));
-            [Origin::Pulled, Origin::Unvouched, Origin::Remote].into_iter().any(has)
-        };
+        let is_foreign =
+            |subject: &mut &Subject| records(store, subject).any(|one| one.origin != Origin::Built);
         again.extend(wanted.extract_if(.., is_foreign));
     }
     let mut commands = Vec::new();
@@ -205,12 +203,9 @@ fn objections(
     // Nobody is asked to settle on an image that their own machine did not get, or got only once in two builds.
     let agrees = |subject: &&&Subject| {
         store.is_none_or(|store| {
-            BuildRecord::load(store, Origin::Built, &subject.definition).ok().flatten().is_some_and(
-                |record| {
-                    Some(record.image) == subject.image
-                        && matches!(reproduce::differed(store, &record), Ok(None))
-                },
-            )
+            built_here(store, subject).is_some_and(|record| {
+                Some(record.image) == subject.image && matches!(reproduce::differed(store, &record), Ok(None))
+            })
         })
     };
     if let Some(Subject { name, image: Some(image), .. }) = disputed.iter().find(agrees) {
@@ -232,14 +227,14 @@ mod tests {
     fn what_changes_the_agenda_comes_first_and_nobody_signs_around_a_step_back() {
         let ada = |duty| Task { people: vec!["ada".to_owned()], ..Task::new(duty, "") };
         let anybody = |duty| Task::new(duty, "");
-        let with = |task: Task| Task { command: Some(task.duty.name().to_owned()), ..task };
+        let with = |task: Task| Task { command: Some(format!("{:?}", task.duty)), ..task };
         for (tasks, for_ada, for_bob) in [
-            (vec![ada(Duty::SignRoot), with(anybody(Duty::Resolve))], Some("resolve"), Some("resolve")),
+            (vec![ada(Duty::SignRoot), with(anybody(Duty::Resolve))], Some("Resolve"), Some("Resolve")),
             (vec![with(ada(Duty::RenewKey)), ada(Duty::SignRoot)], Some("cairn policy sign --as ada"), None),
-            (vec![ada(Duty::ProposeRoot), with(ada(Duty::RenewKey))], Some("renew-key"), None),
+            (vec![ada(Duty::ProposeRoot), with(ada(Duty::RenewKey))], Some("RenewKey"), None),
             (vec![ada(Duty::ProposeRoot)], Some("cairn policy setup ada"), None),
             (vec![anybody(Duty::Join)], Some("cairn policy setup ada"), Some("cairn policy setup bob")),
-            (vec![anybody(Duty::Join), with(anybody(Duty::Pin))], Some("pin"), Some("pin")),
+            (vec![anybody(Duty::Join), with(anybody(Duty::Pin))], Some("Pin"), Some("Pin")),
             (vec![ada(Duty::Snapshot), anybody(Duty::StepBack)], Some(""), Some("")),
             (vec![ada(Duty::Snapshot), anybody(Duty::Pin)], None, None),
         ] {

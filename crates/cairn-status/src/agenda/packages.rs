@@ -2,21 +2,22 @@
 
 use super::recorded::Recorded;
 use super::{Duty, Task, active};
-use cairn_build::record::{BuildRecord, Origin};
+use crate::impact::built_here;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::store::Store;
 use cairn_core::tree::Name;
 use cairn_sign::reviews::{Comparison, Release};
 use cairn_trust::directory::FoundSignatures;
+use cairn_trust::expiry;
 use cairn_trust::gate::{Accept, Gate};
-use cairn_trust::judge::{self, Judge};
+use cairn_trust::judge::Judge;
 use cairn_trust::people::{KeyKind, Role};
-use cairn_trust::quorum::{self, Question, Reason, Signed, Tally};
+use cairn_trust::policy::Group;
+use cairn_trust::quorum::{self, Rules, Signed, Tally};
 use cairn_trust::statement::{Entry, Statement};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status;
-use cairn_trust::{expiry, history};
 use std::collections::BTreeSet;
 
 /// A task, and how many people must do it.
@@ -24,10 +25,10 @@ struct Need {
     duty: Duty,
     text: String,
     people: Vec<String>,
-    missing: u32,
+    missing: usize,
 }
 
-fn need(duty: Duty, text: impl Into<String>, people: Vec<String>, missing: u32) -> Need {
+fn need(duty: Duty, text: impl Into<String>, people: Vec<String>, missing: usize) -> Need {
     Need { duty, text: text.into(), people, missing }
 }
 
@@ -46,11 +47,11 @@ pub fn tasks(
     for subject in gate.subjects().iter().filter(|subject| is_asked_for || is_wanted(gate, judge, subject)) {
         let found = judge
             .trust
-            .signatures(&subject.name, &subject.definition)
+            .about(&subject.name, subject.definition)
             .map_err(doing(format!("read the signatures of {}", subject.name)))?;
-        let record = BuildRecord::load(store, Origin::Built, &subject.definition).ok().flatten();
-        let (built, built_at) = record.map(|record| (record.image, record.finished)).unzip();
-        let package = Package { judge, subject, found: &found, built, built_at };
+        let (built, built_at) =
+            built_here(store, subject).map(|record| (record.image, record.finished)).unzip();
+        let package = Package { judge, subject, found, built, built_at };
         let is_outdated = package.is_outdated() || subject.needs.keys().any(|input| outdated.contains(input));
         let needs = match (package.step_back(is_outdated), subject.image) {
             (Some(number), _) => {
@@ -64,7 +65,7 @@ pub fn tasks(
             (None, Some(image)) if !is_outdated => package.needs(gate, image, me),
             _ => {
                 outdated.insert(&subject.name);
-                vec![need(Duty::Record, "new digests", package.active(Role::Maintainer), u32::MAX)]
+                vec![need(Duty::Record, "new digests", package.active(Role::Maintainer), usize::MAX)]
             }
         };
         let is_new = subject.image.is_some() && !package.is_listed();
@@ -111,13 +112,12 @@ impl Package<'_> {
         active(&self.judge.trust.people, role, self.judge.now)
     }
 
-    fn listed(&self) -> Option<&Entry> {
-        history::listed(self.judge.last_complete()?, &self.subject.name, self.subject.platform.as_str())
+    fn is_listed(&self) -> bool {
+        self.subject.recorded().as_ref() == self.judge.released(&self.subject.name, self.subject.platform)
     }
 
-    fn is_listed(&self) -> bool {
-        self.subject.image.map(|image| judge::entry(&self.subject.question(image, 0))).as_ref()
-            == self.listed()
+    fn group(&self) -> &Group {
+        self.judge.trust.policy.of(&self.subject.name)
     }
 
     fn is_outdated(&self) -> bool {
@@ -128,31 +128,26 @@ impl Package<'_> {
         let released =
             Release::all(self.judge, self.subject).into_iter().map(|one| (one.definition, one.image));
         let withdrawn =
-            self.judge.named.iter().filter_map(|one| Some((one.definition(), one.withdrawn_image()?)));
+            self.judge.named.iter().filter_map(|one| Some((one.definition, one.withdrawn_image()?)));
         let pairs: Vec<(Digest, Digest)> = released.chain(withdrawn).collect();
-        let disputes = self.judge.disputed(&self.question(image)).unwrap_or_default();
+        let disputes = self.judge.disputed(&self.subject.entry(image)).unwrap_or_default();
         let is_disputed_elsewhere = disputes.iter().any(|(question, _)| question.definition != definition);
-        let needed = self.judge.trust.policy.group(self.subject.name.group()).reproducers as usize;
+
         let recorded = Recorded {
             built_equal: self.built.map(|built| built == image),
             is_claimed: pairs.contains(&(definition, image)) || self.voters(image) > 0,
             is_mismatched: is_disputed_elsewhere
                 || pairs.iter().any(|pair| (pair.0 == definition) != (pair.1 == image)),
-            is_outvoted: self
-                .built
-                .is_some_and(|built| self.voters(built) >= needed.max(self.voters(image) + 1)),
+            is_outvoted: self.built.is_some_and(|built| {
+                self.voters(built) >= self.group().reproducers.max(self.voters(image) + 1)
+            }),
         };
         recorded.is_outdated()
     }
 
-    fn question(&self, image: Digest) -> Question {
-        Question { named: self.judge.named.clone(), ..self.subject.question(image, self.judge.now) }
-    }
-
     /// How many people say that the definition gave them this image.
     fn voters(&self, image: Digest) -> usize {
-        let question = self.subject.question(image, self.judge.now);
-        quorum::shortfall(&question, &self.found.signed, self.judge.trust.rules()).1.votes.len()
+        self.judge.tally(&self.subject.entry(image)).unwrap_or_default().votes.len()
     }
 
     /// The snapshot that it returns to. An outdated digest says nothing about that.
@@ -167,7 +162,7 @@ impl Package<'_> {
     fn needs(&self, gate: &Gate, image: Digest, me: Option<&str>) -> Vec<Need> {
         let trust = &self.judge.trust;
         let verdict = gate.verdict(&self.subject.name);
-        if self.judge.withdrawal(image).is_some() {
+        if self.judge.names_withdrawn(image) {
             return vec![need(
                 Duty::Replace,
                 "a fix for the withdrawn image, or its removal",
@@ -178,7 +173,7 @@ impl Package<'_> {
         if verdict.status() == Status::Withdrawn && verdict.is_inherited() {
             return Vec::new();
         }
-        let question = self.question(image);
+        let question = self.subject.entry(image);
         let mut needs = Vec::new();
         if let Some(me) = me
             && self.built.is_some_and(|built| built != image)
@@ -196,28 +191,24 @@ impl Package<'_> {
             return needs;
         }
         // Asked for a later day, so that votes are renewed before they expire.
-        let soon = Question {
-            now: question.now + expiry::notice(trust.policy.maximum_age.signature_days),
-            ..question
-        };
-        let (_, mut tally) = quorum::shortfall(&soon, &self.found.signed, trust.rules());
+        let soon = trust.rules(self.judge.now + expiry::notice(trust.policy.maximum_age.signature_days));
+        let mut tally = quorum::count(&question, &self.found.signed, soon);
         tally.votes.retain(|vote| gate.accepts_twins(vote.said.twins));
-        let reasons = tally.too_few(&trust.policy, self.subject.name.group());
+
         needs.extend(self.opinions(&verdict.tally));
         needs.extend(self.surplus_proposals(&verdict.tally));
-        needs.extend(self.votes(&reasons, &tally));
-        needs.extend(self.podman_votes(&soon, &tally));
+        needs.extend(self.votes(&tally));
+        needs.extend(self.podman_votes(&question, soon, &tally));
         needs
     }
 
-    fn own_difference(&self, question: &Question, me: &str) -> Option<Need> {
-        let (signed, rules) = (&self.found.signed, self.judge.trust.rules());
-        let mut own = quorum::objections(question, signed, rules);
+    fn own_difference(&self, question: &Entry, me: &str) -> Option<Need> {
+        let Tally { objections: mut own, open, .. } = self.judge.tally(question).ok()?;
         own.retain(|one| one.person == me);
         let objected_at = own.iter().filter_map(|one| Some(one.said.as_ref()?.timestamp)).max();
         let (duty, text) = if own.is_empty() {
             (Duty::Dispute, "a dispute, because your build differs")
-        } else if quorum::open(question, signed, rules).iter().any(|one| one.person == me) {
+        } else if open.iter().any(|one| one.person == me) {
             return None;
         } else if objected_at.is_some() && self.built_at > objected_at {
             (Duty::Replace, "a fix, because your new build also differs from the settled image")
@@ -227,15 +218,15 @@ impl Package<'_> {
         Some(need(duty, text, vec![me.to_owned()], 1))
     }
 
-    fn settlement(&self, question: &Question) -> Need {
+    fn settlement(&self, question: &Entry) -> Need {
         let trust = &self.judge.trust;
-        let found = trust.signatures(&question.name, &question.definition).unwrap_or_default();
-        let open = quorum::open(question, &found.signed, trust.rules());
+        let open = self.judge.tally(question).unwrap_or_default().open;
         let mut roots = self.active(Role::Root);
         if open.is_empty() {
             return need(Duty::Replace, "the digest that the root signers chose", roots, 1);
         }
-        for signed in &found.signed {
+        for signed in trust.about(&question.name, question.definition).iter().flat_map(|found| &found.signed)
+        {
             if let Statement::Settlement(said) = &signed.statement
                 && let Some((person, key)) = trust.people.owner(&signed.fingerprint)
                 && key.covers(&signed.digest)
@@ -249,8 +240,10 @@ impl Package<'_> {
             open.iter().map(|one| one.person.as_str()).collect::<BTreeSet<_>>().into_iter().collect();
         // One signer can tie an image to another definition, whose honest votes then count against it. Settling that
         // would overrule a whole quorum.
-        let quorum = trust.policy.group(self.subject.name.group()).reproducers as usize;
-        if question.definition != self.subject.definition && objectors.len() >= quorum.max(2) {
+
+        if question.definition != self.subject.definition
+            && objectors.len() >= self.group().reproducers.max(2)
+        {
             let text = "a fix that changes the image, which is disputed under another definition";
             return need(Duty::Replace, text, self.active(Role::Maintainer), 1);
         }
@@ -267,12 +260,12 @@ impl Package<'_> {
 
     /// Reviews wait for the proposals, because whoever proposes cannot review.
     fn opinions(&self, tally: &Tally) -> Vec<Need> {
-        let group = self.judge.trust.policy.group(self.subject.name.group());
-        let proposals = group.maintainers.saturating_sub(tally.maintainers.len() as u32);
-        let reviews = group.reviewers.saturating_sub(tally.reviewers.len() as u32);
+        let group = self.group();
+        let proposals = group.maintainers.saturating_sub(tally.maintainers.len());
+        let reviews = group.reviewers.saturating_sub(tally.reviewers.len());
         let [maintainers, reviewers] = [Role::Maintainer, Role::Reviewer].map(|role| {
             let mut people = self.active(role);
-            people.retain(|person| !tally.maintainers.contains(person) && !tally.reviewers.contains(person));
+            people.retain(|person| !tally.has_opinion(person));
             people
         });
         let [maintainers, reviewers] = divide(maintainers, proposals, reviewers, reviews);
@@ -285,9 +278,9 @@ impl Package<'_> {
 
     /// People who propose the same definition in separate clones can leave nobody to review it.
     fn surplus_proposals(&self, tally: &Tally) -> Option<Need> {
-        let group = self.judge.trust.policy.group(self.subject.name.group());
-        let has_surplus = tally.maintainers.len() > group.maintainers as usize;
-        let lacks_review = tally.reviewers.len() < group.reviewers as usize;
+        let group = self.group();
+        let has_surplus = tally.maintainers.len() > group.maintainers;
+        let lacks_review = tally.reviewers.len() < group.reviewers;
         let mut barred = self.active(Role::Reviewer);
         barred.retain(|person| tally.maintainers.contains(person));
         if !has_surplus || !lacks_review || barred.is_empty() {
@@ -297,22 +290,18 @@ impl Package<'_> {
         Some(need(Duty::Replace, text, barred, 1))
     }
 
-    fn votes(&self, reasons: &[Reason], tally: &Tally) -> Option<Need> {
-        let short = reasons.iter().filter_map(|reason| match reason {
-            Reason::TooFew { what, have, need } if !matches!(*what, "maintainers" | "reviewers") => {
-                Some((*what, need - have))
-            }
-            _ => None,
-        });
-        let short: Vec<(&str, u32)> = short.collect();
-        let missing = short.iter().map(|(_, missing)| *missing).max()?;
-        let needs_others = short.contains(&("organisations", missing));
+    fn votes(&self, tally: &Tally) -> Option<Need> {
+        let mut short = tally.too_few(self.group());
+        short.retain(|one| !matches!(one.what, "maintainers" | "reviewers"));
+        let missing = short.iter().map(|one| one.need - one.have).max()?;
+        let needs_others =
+            short.iter().any(|one| one.what == "organisations" && one.need - one.have == missing);
         let people = self.judge.trust.people.active(Role::Reproducer, self.judge.now).filter(|person| {
             !tally.votes.iter().any(|vote| {
                 vote.person == person.id || needs_others && vote.organisation == person.organisation
             })
         });
-        let text = match short[0].0 {
+        let text = match short[0].what {
             "reproducers" => "votes".to_owned(),
             what => format!("votes with other {what}"),
         };
@@ -320,9 +309,9 @@ impl Package<'_> {
     }
 
     /// podman counts only single signatures by current OpenPGP keys. `None` if it has enough, or never can.
-    fn podman_votes(&self, question: &Question, all: &Tally) -> Option<Need> {
+    fn podman_votes(&self, question: &Entry, rules: Rules<'_>, all: &Tally) -> Option<Need> {
         let (trust, group) = (&self.judge.trust, self.subject.name.group());
-        let wanted = trust.policy.group(group).reproducers as usize;
+        let wanted = self.group().reproducers;
         let able = || {
             trust
                 .people
@@ -338,22 +327,22 @@ impl Package<'_> {
                 && owner.is_some_and(|(_, key)| key.kind == KeyKind::Openpgp && key.revoked.is_none())
         };
         let readable: Vec<Signed> = self.found.signed.iter().filter(is_readable).cloned().collect();
-        let (_, tally) = quorum::shortfall(question, &readable, trust.rules());
+        let tally = quorum::count(question, &readable, rules);
         let missing = wanted.checked_sub(tally.votes.len()).filter(|missing| *missing > 0)?;
         let people = able().filter(|person| !tally.votes.iter().any(|vote| vote.person == person.id));
         let text = if all.votes.len() < wanted { "votes" } else { "votes that podman can check" };
-        Some(need(Duty::Vote, text, people.map(|person| person.id.clone()).collect(), missing as u32))
+        Some(need(Duty::Vote, text, people.map(|person| person.id.clone()).collect(), missing))
     }
 }
 
 /// Whom to ask now for the missing proposals, and whom for the missing reviews. Nobody can give both.
 fn divide(
     mut maintainers: Vec<String>,
-    proposals: u32,
+    proposals: usize,
     mut reviewers: Vec<String>,
-    reviews: u32,
+    reviews: usize,
 ) -> [Vec<String>; 2] {
-    let needs_every_reviewer = reviewers.len() <= reviews as usize;
+    let needs_every_reviewer = reviewers.len() <= reviews;
     if needs_every_reviewer {
         maintainers.retain(|person| !reviewers.contains(person));
     }

@@ -9,7 +9,6 @@ use cairn_fetch::skopeo::is_absent;
 use cairn_publish::release;
 use cairn_publish::tags::{self, BadTag, Fault};
 use cairn_trust::bundle::Bundle;
-use cairn_trust::destination::ClientView;
 use cairn_trust::directory::Evidence;
 use cairn_trust::gate::Gate;
 use cairn_trust::statement::Snapshot;
@@ -39,11 +38,11 @@ impl Site {
         if let Some(why) = destination::reason_to_wait(&published, gate) {
             return Ok(Finding::Waiting(why));
         }
-        let Ok(theirs) = ClientView::open(&published, judge) else {
+        let Ok(theirs) = destination::client_view(&published, judge) else {
             return Ok(Finding::Stale(format!("root {} is not in force there", judge.trust.known.version)));
         };
         let own = Evidence::Bundle(own.clone());
-        Ok(match harm(&ClientView::open(&own, judge)?, &theirs)? {
+        Ok(match harm(&destination::client_view(&own, judge)?, &theirs)? {
             Some(why) => Finding::Stale(why),
             None if destination::lacks_bad_news(&published, judge) => Finding::Behind,
             None => Finding::Current(theirs.judge()?.snapshot().ok().cloned()),
@@ -98,7 +97,7 @@ impl Site {
 }
 
 /// What users of `theirs` suffer and users of `ours` would not.
-fn harm(ours: &ClientView, theirs: &ClientView) -> Result<Option<String>> {
+fn harm(ours: &Gate, theirs: &Gate) -> Result<Option<String>> {
     let (own, site) = (ours.judge()?, theirs.judge()?);
     if let (Ok(new), Some(old)) = (own.snapshot(), site.last_complete()) {
         let deadline = expiry::of_snapshot(old, &site.trust.policy, site.now);
@@ -107,12 +106,13 @@ fn harm(ours: &ClientView, theirs: &ClientView) -> Result<Option<String>> {
         }
     }
     let mut withdrawn = own.named.iter().filter_map(|named| named.withdrawn_image());
-    if let Some(image) = withdrawn.find(|image| site.withdrawal(*image).is_none()) {
+    if let Some(image) = withdrawn.find(|image| !site.names_withdrawn(*image)) {
         return Ok(Some(format!("it lacks the withdrawal of {image}")));
     }
     for platform in Platform::ALL {
-        for (name, image) in theirs.images(platform).iter().chain(ours.images(platform)) {
-            let [here, there] = [ours, theirs].map(|view| view.status(platform, name, *image));
+        let (ours, theirs) = (ours.on(platform), theirs.on(platform));
+        for (name, image) in theirs.recorded().iter().chain(ours.recorded()) {
+            let [here, there] = [ours, theirs].map(|view| view.verdict_on(name, *image).status());
             if is_harmful(here, there) {
                 return Ok(Some(format!(
                     "{name} for {platform} is {} there, and {} here",

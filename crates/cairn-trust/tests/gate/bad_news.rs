@@ -3,6 +3,7 @@
 use crate::team::*;
 use cairn_core::platform::Platform;
 use cairn_trust::directory::{WITHDRAWALS, signature_directory};
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Reinstatement, Snapshot, Statement, Withdrawal};
 use cairn_trust::verdict::Status::*;
 
@@ -123,7 +124,7 @@ fn a_dispute_that_an_old_snapshot_names_without_its_image_follows_the_listed_one
     let dispute = team.dispute(&base);
     team.remove(&signature_directory(&base.name, &base.definition));
     edit_base(&team);
-    let objections = named_dissent(&base, &dispute)[..1].to_vec();
+    let objections = [Objection::dissent(&entry(&base), "kim", dispute.statement)].into();
     team.sign_snapshot(&TWO, Snapshot { objections, ..team.snapshot(2) });
     assert_eq!(statuses(&team.gate()), [Disputed; 2]);
 }
@@ -163,13 +164,16 @@ fn all_signers_repeat_the_same_one_of_two_withdrawals_so_that_their_snapshots_ag
         let said = Withdrawal { entries: vec![base.clone()], reason: reason.to_owned(), timestamp: team.now };
         team.sign(person, WITHDRAWALS, &Statement::Withdrawal(said));
     }
-    assert_eq!(team.gate().judge().expect("signers").named, [Objection::withdrawal(&base, "first")]);
+    assert_eq!(
+        team.gate().judge().expect("signers").named,
+        [Objection::new(&base, Ground::Withdrawal("first"))]
+    );
 }
 
 #[test]
 fn a_withdrawal_in_a_pending_snapshot_counts_at_once() {
     let team = Team::released();
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(BASE)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(BASE)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(2) });
     assert_eq!(statuses(&team.gate()), [Withdrawn; 2]);
 }
@@ -185,7 +189,7 @@ fn a_withdrawal_ends_only_when_enough_maintainers_name_it_and_its_image() {
         ("bob", image("another withdrawal"), "base 1", Withdrawn),
         ("bob", withdrawal, "base 1", Trusted),
     ] {
-        let said = Reinstatement { ends: vec![ends], images: vec![image(word)], timestamp: team.now };
+        let said = Reinstatement { ends: [ends].into(), images: [image(word)].into(), timestamp: team.now };
         team.sign(person, WITHDRAWALS, &Statement::Reinstatement(said));
         assert_eq!(statuses(&team.gate()), [status; 2], "{person} {word}");
     }

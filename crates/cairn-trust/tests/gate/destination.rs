@@ -7,6 +7,7 @@ use cairn_trust::bundle::Bundle;
 use cairn_trust::collect;
 use cairn_trust::destination::{only_urgent_news, reason_to_wait};
 use cairn_trust::directory::Evidence;
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Snapshot};
 use cairn_trust::verdict::Status::{self, *};
 
@@ -101,7 +102,7 @@ fn the_old_threshold_removes_nothing() {
     let site = team.bundle();
     team.change_policy(2, "threshold=2", "threshold=3");
     team.withdraw("eve", &team.subject(TOP));
-    let objections = vec![Objection::removal(&entry(&team.subject("core/other")))];
+    let objections = [Objection::new(&entry(&team.subject("core/other")), Ground::Removal)].into();
     team.remove("packages/core/other");
     team.sign_snapshot(&TWO, Snapshot { objections, ..team.snapshot(3) });
     let site = assert_users_get(&team, &site, [Trusted, Withdrawn]);
@@ -116,7 +117,7 @@ fn bad_news_goes_out_without_a_disputed_release() {
     team.release(2);
     team.dispute(&team.subject(BASE));
     assert!(waits(&team, &site), "the site has never had the disputed image");
-    let objections = vec![Objection::withdrawal(&first_top, "a leak")];
+    let objections = [Objection::new(&first_top, Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(3) });
     assert_users_get(&team, &site, [Trusted, Withdrawn]);
 }

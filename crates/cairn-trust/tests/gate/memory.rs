@@ -2,6 +2,7 @@
 
 use crate::team::*;
 use cairn_trust::directory::{Evidence, WITHDRAWALS};
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Reinstatement, Snapshot, Statement};
 use cairn_trust::verdict::Status::*;
 
@@ -17,7 +18,7 @@ fn deleting_bad_news_fools_only_a_machine_that_has_not_seen_it() {
             "vote" => team.vote_for("kim", &base, "other").path,
             "withdrawal" => team.withdraw("eve", &base).path,
             _ => {
-                let objections = vec![Objection::withdrawal(&entry(&base), "a leak")];
+                let objections = [Objection::new(&entry(&base), Ground::Withdrawal("a leak"))].into();
                 team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(2) });
                 "snapshots/2".to_owned()
             }
@@ -37,8 +38,8 @@ fn bad_news_that_has_ended_does_not_come_back_from_memory() {
     let base = team.subject(BASE);
     let (dispute, withdrawal) = (team.dispute(&base), team.withdraw("eve", &base));
     let said = Reinstatement {
-        ends: vec![withdrawal.statement],
-        images: vec![image("base 1")],
+        ends: [withdrawal.statement].into(),
+        images: [image("base 1")].into(),
         timestamp: team.now,
     };
     let mut paths = vec![dispute.path.clone(), WITHDRAWALS.to_owned()];
@@ -64,7 +65,8 @@ fn good_news_is_not_remembered() {
 #[test]
 fn a_pending_snapshot_that_only_repeats_the_last_release_is_not_remembered() {
     let team = Team::released();
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(TOP)), "a leak")];
+    let objections: std::collections::BTreeSet<_> =
+        [Objection::new(&entry(&team.subject(TOP)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&TWO, Snapshot { objections: objections.clone(), ..team.snapshot(2) });
     team.sign_snapshot(&["ada"], Snapshot { objections, ..team.snapshot(3) });
     team.remembering();
@@ -74,7 +76,7 @@ fn a_pending_snapshot_that_only_repeats_the_last_release_is_not_remembered() {
 #[test]
 fn a_snapshot_that_skips_ahead_is_not_remembered() {
     let team = Team::released();
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(BASE)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(BASE)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(5000) });
     team.remembering();
     assert!(!team.path("trust.objections").exists());
@@ -84,7 +86,7 @@ fn a_snapshot_that_skips_ahead_is_not_remembered() {
 fn only_a_revocation_or_a_later_release_empties_the_memory() {
     let team = Team::released();
     let base = team.subject(BASE);
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(TOP)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(TOP)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(2) });
     team.vote_for("kim", &base, "other");
     let remembered = || {

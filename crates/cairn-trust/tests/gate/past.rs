@@ -2,6 +2,7 @@
 
 use crate::team::*;
 use cairn_trust::directory::{WITHDRAWALS, signature_directory};
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Reinstatement, Settlement, Snapshot, Statement};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status::*;
@@ -22,7 +23,7 @@ fn a_release_that_loses_a_signer_still_supersedes_the_one_before() {
     team.write_person("eve", "'reproducer','root'", "");
     team.sign_root(2, &TWO);
     assert_verdict(&team.client().verdict(&name(BASE)), Unvouched, "snapshot 2: 1 of 2 maintainers");
-    assert_eq!(team.gate().judge().expect("signers").history().expect("snapshots").snapshots().count(), 2);
+    assert_eq!(team.gate().judge().expect("signers").releases().count(), 2);
     team = team.with_packages();
     assert_verdict(&team.gate().verdict(&name(BASE)), Refused, "a rollback: snapshot 2");
 }
@@ -35,8 +36,8 @@ fn a_recorded_release_keeps_its_place_before_later_ones() {
     team.release(2);
     team.sign_snapshot(&ALL, team.snapshot(2));
     let client = team.client();
-    let history = client.judge().expect("signers").history().expect("snapshots");
-    assert_eq!(Vec::from_iter(history.snapshots().map(|one| one.number)), [1, 2]);
+    let history = client.judge().expect("signers").releases();
+    assert_eq!(Vec::from_iter(history.map(|one| one.number)), [1, 2]);
     assert_eq!(client.verdict_on(&name(TOP), image("top 1")).status(), Replaced);
     assert_verdict(&team.with_packages().gate().verdict(&name(BASE)), Refused, "a rollback: snapshot 2");
 }
@@ -58,7 +59,7 @@ fn a_recorded_release_cannot_be_swapped_for_another_of_its_number() {
 #[test]
 fn the_objections_of_a_release_outlast_its_signers_until_the_next_one() {
     let mut team = Team::released();
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(TOP)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(TOP)), Ground::Withdrawal("a leak"))].into();
     team.remembering();
     team.sign_snapshot(&["bob", "eve"], Snapshot { objections, ..team.snapshot(2) });
     team.record_past(1);
@@ -79,7 +80,7 @@ fn the_objections_of_a_release_outlast_its_signers_until_the_next_one() {
 fn nobody_skips_ahead_of_a_recorded_release_alone() {
     let team = Team::released();
     raise_threshold(&team);
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(TOP)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(TOP)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["eve"], Snapshot { objections, ..team.snapshot(5000) });
     assert_eq!(statuses(&team.gate()), [Unvouched; 2]);
 }
@@ -89,7 +90,8 @@ fn a_higher_threshold_keeps_ended_withdrawals_ended_and_open_ones_open() {
     let team = Team::released();
     for (package, people) in [(BASE, &TWO[..]), (TOP, &TWO[..1])] {
         let subject = team.subject(package);
-        let (ends, images) = (vec![team.withdraw("eve", &subject).statement], vec![entry(&subject).image]);
+        let (ends, images) =
+            ([team.withdraw("eve", &subject).statement].into(), [entry(&subject).image].into());
         let said = Statement::Reinstatement(Reinstatement { ends, images, timestamp: team.now });
         people.iter().for_each(|person| drop(team.sign(person, WITHDRAWALS, &said)));
     }
@@ -116,7 +118,7 @@ fn a_settlement_cannot_add_a_line_of_its_own_to_the_past() {
     let team = Team::released();
     let base = team.subject(BASE);
     let (definition, platform, image) = (base.definition, entry(&base).platform, entry(&base).image);
-    let settles = vec![format!("kim\nreleased 9 {image}")];
+    let settles = [format!("kim\nreleased 9 {image}")].into();
     let said =
         Statement::Settlement(Settlement { definition, platform, image, settles, timestamp: team.now });
     TWO.iter().for_each(|root| drop(team.sign_about(root, &base, &said)));
@@ -129,7 +131,7 @@ fn a_settlement_cannot_add_a_line_of_its_own_to_the_past() {
 fn a_client_keeps_the_objections_of_a_release_that_an_older_root_did_not_record() {
     let team = Team::released();
     team.sign_snapshot(&["kim"], team.snapshot(1));
-    let objections = vec![Objection::withdrawal(&entry(&team.subject(TOP)), "a leak")];
+    let objections = [Objection::new(&entry(&team.subject(TOP)), Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&["bob", "eve"], Snapshot { objections, ..team.snapshot(2) });
     team.remembering();
     ["bob", "eve"].iter().for_each(|person| team.write_person(person, "'reviewer','reproducer','root'", ""));

@@ -6,6 +6,7 @@ use cairn_trust::bundle::Bundle;
 use cairn_trust::gate::Accept;
 use cairn_trust::inputs;
 use cairn_trust::publisher::Publisher;
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Snapshot};
 use cairn_trust::subject::Subject;
 use cairn_trust::verdict::Status::*;
@@ -37,7 +38,7 @@ fn a_trusted_new_base_does_not_vouch_for_an_image_on_the_old_one() {
 fn a_withdrawn_image_is_called_withdrawn_after_the_snapshot_has_left_it_out() {
     let team = Team::released();
     let (base, top) = (entry(&team.subject(BASE)), entry(&team.subject(TOP)));
-    let objections = vec![Objection::withdrawal(&top, "a leak")];
+    let objections = [Objection::new(&top, Ground::Withdrawal("a leak"))].into();
     team.sign_snapshot(&TWO, Snapshot { entries: vec![base], objections, ..team.snapshot(2) });
     assert_verdict(&team.client().verdict(&name(TOP)), Withdrawn, "a leak");
 }

@@ -4,13 +4,14 @@ use crate::team::*;
 use cairn_core::platform::Platform;
 use cairn_trust::bundle::DROPPED;
 use cairn_trust::inputs;
+use cairn_trust::statement::Ground;
 use cairn_trust::statement::{Objection, Snapshot};
 use cairn_trust::verdict::Status::{self, *};
 
 /// The second top does without the base, which is then deleted. Also returns how a snapshot says so.
 fn without_base() -> (Team, Objection) {
     let mut team = Team::released();
-    let removal = Objection::removal(&entry(&team.subject(BASE)));
+    let removal = Objection::new(&entry(&team.subject(BASE)), Ground::Removal);
     team.add(TOP, SCRATCH, "top 2");
     team.release(2);
     team.remove("packages/core/base");
@@ -30,7 +31,7 @@ fn assert_first_images(team: &Team, expected: Status) {
 #[test]
 fn a_removal_without_a_quorum_takes_nothing_from_users() {
     let (team, removal) = without_base();
-    team.sign_snapshot(&["ada"], Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    team.sign_snapshot(&["ada"], Snapshot { objections: [removal].into(), ..team.snapshot(3) });
     let mut bundle = team.bundle();
     bundle.files.insert(DROPPED.to_owned(), format!("{BASE}\n").into_bytes());
     assert_eq!(statuses(&team.client_of(&bundle)), [Trusted; 2]);
@@ -39,7 +40,7 @@ fn a_removal_without_a_quorum_takes_nothing_from_users() {
 #[test]
 fn a_removed_tool_leaves_what_was_built_with_it_replaced() {
     let (team, removal) = without_base();
-    team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    team.sign_snapshot(&TWO, Snapshot { objections: [removal].into(), ..team.snapshot(3) });
     team.release(4);
     assert_first_images(&team, Replaced);
     assert_verdict(&team.client().verdict(&name(BASE)), Refused, "snapshot 4 does not list this package");
@@ -70,10 +71,10 @@ fn a_disputed_update_of_a_tool_spares_the_released_image_that_it_gives_again() {
 #[test]
 fn a_removal_is_no_bad_news() {
     let (team, removal) = without_base();
-    team.sign_snapshot(&["ada"], Snapshot { objections: vec![removal.clone()], ..team.snapshot(3) });
+    team.sign_snapshot(&["ada"], Snapshot { objections: [removal.clone()].into(), ..team.snapshot(3) });
     assert_eq!(team.remembering().judge().expect("signers").named, []);
     assert!(!team.path("trust.objections").exists());
-    team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    team.sign_snapshot(&TWO, Snapshot { objections: [removal].into(), ..team.snapshot(3) });
     assert_verdict(&team.gate().verdict_on(&name(BASE), image("base 1")), Replaced, "has no current image");
 }
 
@@ -123,14 +124,14 @@ fn a_package_that_is_left_out_for_an_objection_to_it_keeps_its_older_images() {
         team.write(&inputs::path(&update.definition), update.text.as_bytes());
         let objections = match objection {
             "repeated dispute" => named_dissent(&top, &team.dispute(&top)),
-            "to another package" => vec![Objection::withdrawal(&after.entries[0], "a leak")],
+            "to another package" => [Objection::new(&after.entries[0], Ground::Withdrawal("a leak"))].into(),
             _ if objection.ends_with("update") => named_dissent(&update, &team.dispute(&update)),
-            _ => vec![Objection::withdrawal(&entry(&top), "a leak")],
+            _ => [Objection::new(&entry(&top), Ground::Withdrawal("a leak"))].into(),
         };
         if objection.contains("without the text") {
             team.remove(&inputs::path(&top.definition));
         }
-        let earlier = if objection.starts_with("repeated") { objections.clone() } else { Vec::new() };
+        let earlier = if objection.starts_with("repeated") { objections.clone() } else { Default::default() };
         team.sign_snapshot(&TWO, Snapshot { objections: earlier, ..before });
         team.sign_snapshot(&TWO, Snapshot { objections, ..after });
         assert_eq!(team.gate().verdict_on(&top.name, image("top 1")).status(), status, "{objection}");
@@ -140,7 +141,7 @@ fn a_package_that_is_left_out_for_an_objection_to_it_keeps_its_older_images() {
 #[test]
 fn restoring_a_removed_package_is_no_rollback() {
     let (mut team, removal) = without_base();
-    team.sign_snapshot(&TWO, Snapshot { objections: vec![removal], ..team.snapshot(3) });
+    team.sign_snapshot(&TWO, Snapshot { objections: [removal].into(), ..team.snapshot(3) });
     team.add(BASE, SCRATCH, "base 1");
     assert_eq!(team.gate().verdict(&name(BASE)).status(), Unvouched);
 }

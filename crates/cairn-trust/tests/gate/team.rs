@@ -14,16 +14,16 @@ use cairn_trust::gate::{Bases, Gate, Opened};
 use cairn_trust::pins::Pin;
 use cairn_trust::publisher::Publisher;
 use cairn_trust::statement::{
-    Dispute, Entry, Host, Objection, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot,
+    Dispute, Entry, Ground, Host, Objection, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot,
     Statement, Withdrawal,
 };
 use cairn_trust::subject::{self, Side, Subject};
 use cairn_trust::trust_state::StateFile;
 use cairn_trust::verdict::{Status, Verdict};
-use cairn_trust::{collect, decided, inputs, judge};
+use cairn_trust::{collect, decided, inputs};
 use ssh_key::private::Ed25519Keypair;
 use ssh_key::{HashAlg, LineEnding, PrivateKey};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 use tempfile::TempDir;
@@ -50,7 +50,7 @@ pub fn image(word: &str) -> Digest {
 }
 
 pub fn entry(subject: &Subject) -> Entry {
-    judge::entry(&subject.question(subject.image.expect("a recorded image"), 0))
+    subject.recorded().expect("a recorded image")
 }
 
 /// Asserts the status, and that the user is given this reason.
@@ -232,7 +232,7 @@ impl Team {
         self.sign_root_with_threshold(version, signers, 2);
     }
 
-    pub fn sign_root_with_threshold(&self, version: i64, signers: &[&str], threshold: i64) {
+    pub fn sign_root_with_threshold(&self, version: i64, signers: &[&str], threshold: usize) {
         let root = Statement::Root(Root {
             version,
             expires: self.now + 365 * DAY,
@@ -271,20 +271,15 @@ impl Team {
     }
 
     pub fn reproduction(&self, subject: &Subject) -> Reproduction {
-        let Entry { name, version, definition, platform, image } = entry(subject);
         Reproduction {
-            reference: format!("r.example/{name}:{version}"),
+            reference: format!("r.example/{}:{}", subject.name, subject.version),
+            entry: entry(subject),
             creator: "test".to_owned(),
             timestamp: self.now,
             role: Reproducer::Person,
             host: host(),
             network: false,
             twins: None,
-            name,
-            version,
-            definition,
-            platform,
-            image,
         }
     }
 
@@ -299,7 +294,7 @@ impl Team {
     /// All that an image needs but its votes.
     pub fn propose_and_review(&self, subject: &Subject) {
         let opinion =
-            Opinion { name: subject.name.to_string(), definition: subject.definition, timestamp: self.now };
+            Opinion { name: subject.name.clone(), definition: subject.definition, timestamp: self.now };
         self.sign_about("ada", subject, &Statement::Maintainer(opinion.clone()));
         self.sign_about("bob", subject, &Statement::Review(opinion));
     }
@@ -317,11 +312,16 @@ impl Team {
         subjects.iter().for_each(|one| self.write(&inputs::path(&one.definition), one.text.as_bytes()));
         let mut entries: Vec<Entry> = subjects.iter().map(entry).collect();
         entries.sort_by_key(|entry| (entry.name.clone(), entry.platform.clone()));
-        Snapshot { number, created: self.now, expires: self.now + 30 * DAY, entries, objections: Vec::new() }
+        Snapshot {
+            number,
+            created: self.now,
+            expires: self.now + 30 * DAY,
+            entries,
+            objections: BTreeSet::new(),
+        }
     }
 
-    pub fn sign_snapshot(&self, signers: &[&str], mut snapshot: Snapshot) {
-        snapshot.objections.sort();
+    pub fn sign_snapshot(&self, signers: &[&str], snapshot: Snapshot) {
         let (directory, statement) =
             (format!("snapshots/{}", snapshot.number), Statement::Snapshot(snapshot));
         for person in signers {
@@ -358,7 +358,7 @@ impl Team {
     /// A root decides for the subject's image, against what Kim signed.
     pub fn settle(&self, root: &str, subject: &Subject, kims: &Signature) -> Signature {
         let Entry { definition, platform, image, .. } = entry(subject);
-        let settles = vec![format!("kim {}", kims.statement)];
+        let settles = [format!("kim {}", kims.statement)].into();
         let said = Settlement { definition, platform, image, settles, timestamp: self.now };
         self.sign_about(root, subject, &Statement::Settlement(said))
     }
@@ -431,17 +431,9 @@ fn host() -> Host {
 }
 
 /// How a snapshot names what Kim signed, and the image that it is about.
-pub fn named_dissent(subject: &Subject, kims: &Signature) -> Vec<Objection> {
-    let Entry { definition, platform, image, .. } = entry(subject);
-    vec![
-        Objection::Dissent {
-            definition,
-            platform: platform.clone(),
-            person: "kim".to_owned(),
-            statement: kims.statement,
-        },
-        Objection::DisputedImage { definition, platform, image },
-    ]
+pub fn named_dissent(subject: &Subject, kims: &Signature) -> BTreeSet<Objection> {
+    let entry = entry(subject);
+    [Objection::dissent(&entry, "kim", kims.statement), Objection::new(&entry, Ground::DisputedImage)].into()
 }
 
 /// The other publishers that can be reached.

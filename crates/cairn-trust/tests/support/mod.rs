@@ -2,10 +2,14 @@
 #![allow(dead_code, reason = "each test uses its own part")]
 
 use cairn_core::digest::Digest;
+use cairn_trust::past::Past;
 use cairn_trust::people::{People, Person};
 use cairn_trust::policy::Policy;
-use cairn_trust::quorum::{Question, Reason, Refusal, Rules, Signed, Tally, decide};
-use cairn_trust::statement::{Dispute, Host, Opinion, Reproducer, Reproduction, Settlement, Statement};
+use cairn_trust::quorum::{self, Rules, Signed, Tally};
+use cairn_trust::statement::{
+    Dispute, Entry, Host, Opinion, Reproducer, Reproduction, Settlement, Statement,
+};
+use std::collections::BTreeSet;
 
 pub const NOW: i64 = 1_795_305_600;
 
@@ -47,16 +51,43 @@ pub fn policy(group: &str, people: &People) -> Policy {
     Policy::parse(&text, people).expect("a good policy")
 }
 
-pub fn question() -> Question {
-    Question {
+pub fn question() -> Entry {
+    Entry {
         name: "core/zlib".parse().expect("a name"),
         version: "1.3".into(),
         definition: Digest::of(b"definition"),
         image: Digest::of(b"image"),
         platform: "linux/amd64".into(),
-        now: NOW,
-        named: vec![],
     }
+}
+
+/// At [`NOW`], and with two roots to settle a dispute.
+pub fn rules<'a>(policy: &'a Policy, people: &'a People) -> Rules<'a> {
+    static PAST: Past = Past(BTreeSet::new());
+    Rules {
+        policy,
+        people,
+        past: &PAST,
+        root_threshold: 2,
+        now: NOW,
+        oldest_vote: NOW - 100 * 86_400,
+        named: &[],
+    }
+}
+
+#[derive(Debug)]
+pub struct Refusal {
+    pub reasons: Vec<String>,
+    pub tally: Box<Tally>,
+}
+
+/// Rules 1 to 6.
+pub fn decide(question: &Entry, signed: &[Signed], rules: Rules<'_>) -> Result<Tally, Refusal> {
+    let tally = quorum::count(question, signed, rules);
+    let missing = tally.too_few(rules.policy.of(&question.name));
+    let reasons =
+        Vec::from_iter(tally.dispute.clone().into_iter().chain(missing.iter().map(ToString::to_string)));
+    if reasons.is_empty() { Ok(tally) } else { Err(Refusal { reasons, tally: Box::new(tally) }) }
 }
 
 pub fn said() -> Reproduction {
@@ -64,14 +95,11 @@ pub fn said() -> Reproduction {
         network: false,
         twins: None,
         reference: "r.example/cairn/core/zlib:1.3".into(),
-        image: Digest::of(b"image"),
+        entry: question(),
         creator: "cairn".into(),
         timestamp: NOW - 5,
         role: Reproducer::Person,
-        name: "core/zlib".into(),
-        version: "1.3".into(),
-        definition: Digest::of(b"definition"),
-        platform: "linux/amd64".into(),
+
         host: Host {
             engine: "embedded".into(),
             cpu: "GenuineIntel".into(),
@@ -91,11 +119,17 @@ pub fn vote(key: usize) -> Signed {
 }
 
 pub fn other_image(key: usize) -> Signed {
-    signed(key, Statement::Reproduction(Reproduction { image: Digest::of(b"other"), ..said() }))
+    signed(
+        key,
+        Statement::Reproduction(Reproduction {
+            entry: Entry { image: Digest::of(b"other"), ..question() },
+            ..said()
+        }),
+    )
 }
 
 pub fn opinion() -> Opinion {
-    Opinion { name: "core/zlib".into(), definition: Digest::of(b"definition"), timestamp: NOW - 9 }
+    Opinion { name: question().name, definition: Digest::of(b"definition"), timestamp: NOW - 9 }
 }
 
 /// One maintainer and one reviewer, so that only reproducers are in question.
@@ -109,17 +143,13 @@ pub fn ask(group: &str, extra: impl IntoIterator<Item = Signed>) -> Result<Tally
     let people = people();
     let policy = policy(group, &people);
     let all: Vec<_> = read_by_two().into_iter().chain(extra).collect();
-    decide(
-        &question(),
-        &all,
-        Rules { policy: &policy, people: &people, past: &Default::default(), root_threshold: 2 },
-    )
+    decide(&question(), &all, rules(&policy, &people))
 }
 
 #[track_caller]
 pub fn refused(result: Result<Tally, Refusal>, part: &str) -> Refusal {
     let refusal = result.expect_err("must be refused");
-    let text: Vec<_> = refusal.reasons.iter().map(Reason::to_string).collect();
+    let text = &refusal.reasons;
     assert!(text.iter().any(|t| t.contains(part)), "{text:?} lacks {part}");
     refusal
 }
@@ -128,7 +158,7 @@ pub fn dispute(key: usize, timestamp: i64) -> Signed {
     signed(
         key,
         Statement::Dispute(Dispute {
-            name: "core/zlib".into(),
+            name: question().name,
             definition: Digest::of(b"definition"),
             platform: "linux/amd64".into(),
             expected: Digest::of(b"image"),
@@ -142,9 +172,7 @@ pub fn dispute(key: usize, timestamp: i64) -> Signed {
 
 /// Settles these objections, each by its signer's name.
 pub fn settle(key: usize, image: &[u8], objections: &[(&str, &Signed)], timestamp: i64) -> Signed {
-    let mut settles: Vec<String> =
-        objections.iter().map(|(person, signed)| format!("{person} {}", signed.digest)).collect();
-    settles.sort();
+    let settles = objections.iter().map(|(person, signed)| format!("{person} {}", signed.digest)).collect();
     signed(
         key,
         Statement::Settlement(Settlement {

@@ -1,7 +1,7 @@
 //! The amd64 images that a build for arm64 needs: inputs such as stage 3, and the twins.
 
 use super::BuildOptions;
-use crate::Workspace;
+use crate::{Supplier, Workspace};
 use cairn_build::record::BuildRecord;
 use cairn_build::{Engine, emulator, pinned};
 use cairn_core::digest::Digest;
@@ -15,27 +15,24 @@ pub fn missing_cross_inputs(Engine { store, tree, .. }: &Engine, packages: &[Nam
     inputs.filter(|(_, image)| pinned::find(store, image, tree.platform).is_none()).collect()
 }
 
-impl Workspace {
+impl Supplier<'_> {
     /// An x86 machine builds them. An ARM machine gets them by their digests.
-    pub(super) fn provide_cross_inputs(
-        &self,
-        engine: &Engine,
-        targets: &[Name],
-        offline: bool,
-    ) -> Result<()> {
-        if self.platform() == Platform::Amd64 {
+    pub(crate) fn provide_cross_inputs(&self, engine: &Engine, targets: &[Name]) -> Result<()> {
+        if self.workspace.platform() == Platform::Amd64 {
             return Ok(());
         }
-        let amd64 = self.package_tree(Platform::Amd64);
+        let amd64 = self.workspace.package_tree(Platform::Amd64);
         for (name, image) in missing_cross_inputs(engine, &engine.unfinished(targets)?) {
             match Platform::NATIVE {
-                Platform::Amd64 => drop(amd64.build_one(name.as_str(), offline)?),
-                Platform::Arm64 => self.fetch_image(&format!("{CROSS}{name}"), image, offline)?,
+                Platform::Amd64 => drop(amd64.build_one(name.as_str(), self.offline)?),
+                Platform::Arm64 => self.fetch_image(&format!("{CROSS}{name}"), image)?,
             }
         }
         Ok(())
     }
+}
 
+impl Workspace {
     /// The build of the twins, if they are asked for and of use.
     pub(super) fn twins(&self, chosen: &BuildOptions) -> Result<Option<BuildRecord>> {
         if !chosen.twins || self.platform() == Platform::NATIVE {
@@ -48,7 +45,7 @@ impl Workspace {
     fn build_one(&self, name: &str, offline: bool) -> Result<Option<BuildRecord>> {
         let engine = self.engine(&BuildOptions { offline, ..BuildOptions::ONLINE })?;
         let targets = [self.lookup()?.find(name)?];
-        self.fetch(&engine, &targets, offline)?;
+        self.supplier(offline).fetch(&engine, &targets)?;
         Ok(engine.build(&targets)?.pop().map(|built| built.record.clone()))
     }
 }

@@ -1,7 +1,6 @@
 //! Pins of the user's own package tree. Nobody publishes those images, so they are built when they are missing.
 
-use crate::trust::SiteOptions;
-use crate::{BuildOptions, Workspace};
+use crate::{BuildOptions, Supplier, Workspace};
 use cairn_build::pinned;
 use cairn_client::indexes;
 use cairn_client::publishers::{Download, Publishers};
@@ -27,17 +26,6 @@ impl Workspace {
         Some(package)
     }
 
-    /// Each image that the application pins and the store lacks, with the package to build if it is not fetched.
-    pub fn missing_pins(&self, offline: bool) -> Result<Vec<(&str, Option<Name>)>> {
-        let Some(application) = self.application() else { return Ok(Vec::new()) };
-        let from = self.publishers(&SiteOptions::default(), Download::IfPossible.unless(offline))?;
-        let package = &self.tree()?.packages[&application.name];
-        let missing = package.pins().filter(|(name, image)| {
-            !package.is_lock(name) && pinned::find(from.store, image, from.platform).is_none()
-        });
-        Ok(missing.map(|(name, image)| (name, self.package_to_build(&from, name, image))).collect())
-    }
-
     /// Builds packages of the tree on this machine, and holds them to its `digests/`.
     pub fn build_own(&self, packages: &[Name], options: &BuildOptions) -> Result<()> {
         if packages.is_empty() {
@@ -48,7 +36,20 @@ impl Workspace {
         self.ui.note(&format!("First building {} from {}", names.join(", "), tree.root()?.display()));
         let mut engine = tree.engine(options)?;
         engine.targets = packages.iter().cloned().collect();
-        tree.fetch(&engine, packages, options.offline)?;
+        tree.supplier(options.offline).fetch(&engine, packages)?;
         Ok(engine.build(packages).map(drop)?)
+    }
+}
+
+impl<'a> Supplier<'a> {
+    /// Each image that the application pins and the store lacks, with the package to build if it is not fetched.
+    pub fn missing_pins(&self) -> Result<Vec<(&'a str, Option<Name>)>> {
+        let Some(application) = self.workspace.application() else { return Ok(Vec::new()) };
+        let from = self.publishers()?;
+        let package = &self.workspace.tree()?.packages[&application.name];
+        let missing = package.pins().filter(|(name, image)| {
+            !package.is_lock(name) && pinned::find(from.store, image, from.platform).is_none()
+        });
+        Ok(missing.map(|(name, image)| (name, self.workspace.package_to_build(&from, name, image))).collect())
     }
 }

@@ -1,6 +1,6 @@
 //! Bringing a permitted image into the store, with a record of where it came from.
 
-use crate::Workspace;
+use super::Verifier;
 use cairn_build::engine::pulled::register_prebuilt;
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_core::failure::{Failure, Result, doing};
@@ -9,19 +9,20 @@ use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_trust::gate::Permit;
 
-impl Workspace {
+impl Verifier<'_> {
     /// Downloads an image, which builds then use if the tree records it. Returns the number of bytes that came.
     pub fn pull(&self, permit: &Permit<'_>, places: &[String]) -> Result<u64> {
-        let (store, name) = (self.store()?, &permit.subject().name);
-        let (record, bytes) = receive(store, permit, places, &*self.ui)?;
-        if let Some(tree) = self.tree_recording(name, permit.image()) {
+        let Verifier { workspace, .. } = self;
+        let (store, name) = (workspace.store()?, &permit.subject().name);
+        let (record, bytes) = receive(store, permit, places, &*workspace.ui)?;
+        if let Some(tree) = workspace.tree_recording(name, permit.image()) {
             register_prebuilt(store, tree, &[&record])?;
         }
         store.sync().map_err(doing("write to the store"))?;
         let own =
             BuildRecord::load(store, Origin::Built, &record.definition).map_err(doing("read the store"))?;
         if let Some(own) = own.filter(|own| own.image != record.image) {
-            self.ui.warn(&format!(
+            workspace.ui.warn(&format!(
                 "your own build of {name} differs, and is kept: cairn diff {} {}",
                 record.image, own.image
             ));

@@ -7,7 +7,6 @@ use crate::{Workspace, names};
 use cairn_client::publishers::{Download, Publishers};
 use cairn_core::failure::{Failure, Kind, Result};
 use cairn_core::reference::{Reference, url};
-use cairn_core::tree::application::is_tree;
 use cairn_core::tree::{Name, Tree};
 use cairn_fetch::image::registry;
 use cairn_trust::answer;
@@ -21,18 +20,18 @@ pub struct Verifier<'a> {
     pub gate: Gate,
     /// `None` if a publisher's signatures decide.
     pub tree: Option<&'a Tree>,
-    workspace: &'a Workspace,
+    pub(super) workspace: &'a Workspace,
     places: Vec<String>,
     offline: bool,
     /// `--from` was given.
     has_mirror: bool,
 }
 
-impl Workspace {
+impl<'a> Verifier<'a> {
     /// The images that operands name, in runs that each have one publisher. Without operands there is one empty run.
-    pub fn images_by_publisher(&self, operands: &[String]) -> Result<Vec<Vec<Reference>>> {
+    pub fn images_by_publisher(workspace: &Workspace, operands: &[String]) -> Result<Vec<Vec<Reference>>> {
         let images: Vec<_> =
-            operands.iter().map(|text| Reference::parse(&self.resolve(text))).collect::<Result<_>>()?;
+            operands.iter().map(|text| Reference::parse(&workspace.resolve(text))).collect::<Result<_>>()?;
         if images.is_empty() {
             return Ok(vec![images]);
         }
@@ -40,19 +39,19 @@ impl Workspace {
     }
 
     /// The verifier for one such run.
-    pub fn verifier(
-        &self,
+    pub fn open(
+        workspace: &'a Workspace,
         site: &SiteOptions,
         images: &[Reference],
         purpose: Purpose,
         offline: bool,
-    ) -> Result<Verifier<'_>> {
+    ) -> Result<Verifier<'a>> {
         let (fingerprint, download) = (site.fingerprint()?, Download::Required.unless(offline));
         let addresses = images.first().map(Reference::addresses).unwrap_or_default();
-        let from = Publishers { mirrors: site.places(&addresses), ..self.publishers(site, download)? };
+        let from = Publishers { mirrors: site.places(&addresses), ..workspace.publishers(download)? };
         let situation = Situation {
             purpose,
-            chose_tree: self.is_chosen(),
+            chose_tree: workspace.is_chosen(),
             gave_fingerprint: fingerprint.is_some(),
             gave_site: !site.from.is_empty(),
             image_has_host: !addresses.is_empty(),
@@ -60,61 +59,23 @@ impl Workspace {
             knows_publisher: from.knows_a_mirror(),
         };
         let published = match authority::choose(situation) {
-            Authority::Tree => self.require_root(site).map(|()| None)?,
+            Authority::Tree => workspace.require_root(site).map(|()| None)?,
             Authority::Publisher => Some(from.open_mirrors(fingerprint)?),
-            Authority::PublisherUnderTreeRoot => self.under_own_root(&from, false)?,
-            Authority::PublisherOrTree => self.under_own_root(&from, true)?,
+            Authority::PublisherUnderTreeRoot => under_own_root(workspace, &from, false)?,
+            Authority::PublisherOrTree => under_own_root(workspace, &from, true)?,
         };
-        Ok(match published {
+        let has_mirror = situation.gave_site;
+        let (gate, tree, places) = match published {
             Some(opened) => {
-                let gate = opened.follow_pins(&self.publishers(&SiteOptions::default(), download)?);
-                let places = if situation.gave_site { from.mirrors } else { from.known_first() };
-                Verifier {
-                    gate: gate.into_platform(self.platform()),
-                    tree: None,
-                    workspace: self,
-                    places,
-                    offline,
-                    has_mirror: situation.gave_site,
-                }
+                let gate =
+                    opened.follow_pins(&workspace.publishers(download)?).into_platform(workspace.platform());
+                (gate, None, if has_mirror { from.mirrors } else { from.known_first() })
             }
-            None => Verifier {
-                gate: self.gate_with(download)?,
-                tree: Some(self.tree()?),
-                workspace: self,
-                places: from.mirrors,
-                offline,
-                has_mirror: situation.gave_site,
-            },
-        })
-    }
-
-    /// Whether the user chose the project, by naming it or by being in it. Otherwise it is the installed tree, if any.
-    pub(super) fn is_chosen(&self) -> bool {
-        let is_inside = || std::env::current_dir().is_ok_and(|here| here.ancestors().any(is_tree));
-        self.options.named_tree().is_some() || self.application.is_some() || is_inside()
-    }
-
-    /// The publisher's signatures, for which the tree supplies only the fingerprint. With `or_tree`, `None` if the
-    /// tree has no signers or the site has no signatures.
-    fn under_own_root(&self, from: &Publishers<'_>, or_tree: bool) -> Result<Option<Opened>> {
-        // The tree's root may have expired since it was installed; the publisher's newest must not have.
-        let fingerprint = match self.root().map(|root| Trust::load(&Evidence::tree(root), None, 0)) {
-            Ok(Ok(trust)) => trust.known.digest,
-            Ok(Err(_)) if or_tree => return Ok(None),
-            _ => return Err(from.at(&from.mirrors[0]).unknown()),
+            None => (workspace.gate_with(download)?, Some(&**workspace.tree()?), from.mirrors),
         };
-        // A site whose signatures are refused is not absent: falling back to the tree would hide an attack, or bad
-        // news.
-        let is_absent = |failure: &Failure| failure.kind == Kind::Failed || from.download == Download::Never;
-        match from.open_mirrors(Some(fingerprint)) {
-            Err(failure) if or_tree && is_absent(&failure) => Ok(None),
-            opened => opened.map(Some),
-        }
+        Ok(Verifier { gate, tree, workspace, places, offline, has_mirror })
     }
-}
 
-impl Verifier<'_> {
     /// The package that a reference means.
     pub fn name(&self, image: &Reference) -> Result<Name> {
         let name = match (self.tree, image.host()) {
@@ -188,5 +149,23 @@ impl Verifier<'_> {
     /// Where the publisher was asked. A tree has no such places.
     pub fn publisher_places(&self) -> &[String] {
         if self.tree.is_some() { &[] } else { &self.places }
+    }
+}
+
+/// The publisher's signatures, for which the tree supplies only the fingerprint. With `or_tree`, `None` if the
+/// tree has no signers or the site has no signatures.
+fn under_own_root(workspace: &Workspace, from: &Publishers<'_>, or_tree: bool) -> Result<Option<Opened>> {
+    // The tree's root may have expired since it was installed; the publisher's newest must not have.
+    let fingerprint = match workspace.root().map(|root| Trust::load(&Evidence::tree(root), None, 0)) {
+        Ok(Ok(trust)) => trust.known.digest,
+        Ok(Err(_)) if or_tree => return Ok(None),
+        _ => return Err(from.at(&from.mirrors[0]).unknown()),
+    };
+    // A site whose signatures are refused is not absent: falling back to the tree would hide an attack, or bad
+    // news.
+    let is_absent = |failure: &Failure| failure.kind == Kind::Failed || from.download == Download::Never;
+    match from.open_mirrors(Some(fingerprint)) {
+        Err(failure) if or_tree && is_absent(&failure) => Ok(None),
+        opened => opened.map(Some),
     }
 }

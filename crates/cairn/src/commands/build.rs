@@ -47,7 +47,7 @@ pub fn run(workspace: &Workspace, args: &Build, output: Output) -> Result<()> {
     let lookup = workspace.lookup_in(&engine.tree);
     let stages: Vec<_> = stages.iter().map(|text| lookup.find_stage(text)).collect::<Result<_>>()?;
     for (name, _) in &stages {
-        workspace.provide_images(&engine, std::slice::from_ref(name), args.engine_args.offline)?;
+        workspace.supplier(args.engine_args.offline).provide_images(&engine, std::slice::from_ref(name))?;
     }
     for (name, stage) in stages {
         stage::show_built(&engine.build_stage(&name, &stage.unwrap_or_default())?, output);
@@ -126,10 +126,10 @@ fn build_packages(
         _ => {}
     }
     let built = if args.keep_going {
-        workspace.try_fetch(engine, targets, args.engine_args.offline)?;
+        workspace.supplier(args.engine_args.offline).try_fetch(engine, targets)?;
         keep_going(workspace, engine, targets, output)?
     } else {
-        workspace.fetch(engine, targets, args.engine_args.offline)?;
+        workspace.supplier(args.engine_args.offline).fetch(engine, targets)?;
         engine.build(targets)?
     };
     let recorded = show(workspace, engine, &built, output);

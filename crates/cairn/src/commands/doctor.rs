@@ -10,6 +10,7 @@ use cairn_core::store::TempDir;
 use cairn_fetch::fetch::{client, debian, has_client, is_program};
 use cairn_fetch::settings;
 use cairn_sandbox::{Check, probe};
+use cairn_workspace::space::{Needs, Room};
 use cairn_workspace::{BuildOptions, Workspace};
 use serde_json::json;
 use std::path::Path;
@@ -109,7 +110,7 @@ fn store(workspace: &Workspace) -> (Check, Option<TempDir>) {
 fn space(workspace: &Workspace) -> Option<Check> {
     let engine = workspace.engine(&BuildOptions::OFFLINE).ok()?;
     let left = engine.unfinished(&workspace.lookup().ok()?.targets(&[]).ok()?).ok()?;
-    let (needs, room) = (workspace.needs(&engine, &left), workspace.room());
+    let (needs, room) = (Needs::of_build(workspace, &engine, &left), Room::of(&engine.store));
     let found = match left.len() {
         0 => "every package is in the store".to_owned(),
         number => {

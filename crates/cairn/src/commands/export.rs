@@ -19,7 +19,7 @@ pub fn run(workspace: &Workspace, args: &Export, output: Output) -> Result<()> {
     let targets = std::slice::from_ref(&name);
     engine.named.insert(name.clone());
     workspace.import_layouts(&mut engine, &args.finished.from_layout, targets)?;
-    workspace.fetch(&engine, targets, args.engine_args.offline)?;
+    workspace.supplier(args.engine_args.offline).fetch(&engine, targets)?;
     let built = engine.build(targets)?;
     let record = &built
         .iter()

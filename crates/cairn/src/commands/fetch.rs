@@ -38,7 +38,7 @@ pub fn run(workspace: &Workspace, args: &Fetch, output: Output) -> Result<()> {
                 .fetch(&emulator::source(), &emulator::checksum(), &mut |_, _| {})
                 .map_err(doing("fetch the emulator"))?;
         }
-        let unbuilt = workspace.provide_pins(tree, &targets, false)?;
+        let unbuilt = workspace.supplier(false).provide_pins(tree, &targets)?;
         if let Some(dir) = &args.locks {
             for (name, path) in workspace.write_locks(dir)? {
                 let path = path.to_string_lossy();

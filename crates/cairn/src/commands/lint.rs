@@ -90,7 +90,7 @@ fn run_application(workspace: &Workspace, name: &Name, output: Output) -> Result
     let untracked = usize::from(workspace.warn_of_untracked_files());
     let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let (package, targets) = (&engine.tree.packages[name], std::slice::from_ref(name));
-    workspace.fetch(&engine, targets, false)?;
+    workspace.supplier(false).fetch(&engine, targets)?;
     let found = assembly::lint(&engine, package, &engine.build(targets)?[0].record.image)?;
     found.iter().for_each(|finding| report(package, finding, finding.is_warning_in_application(), output));
     let warnings = found.iter().filter(|finding| finding.is_warning_in_application()).count();

@@ -29,7 +29,7 @@ pub fn run(workspace: &Workspace, args: &List, output: Output) -> Result<()> {
         }
     }
     if output.json {
-        let sizes = workspace.sizes(&engine);
+        let sizes = cairn_workspace::space::sizes(workspace, &engine);
         for (name, about) in found {
             let (record, image) = (finished.get(name).map(|built| &built.record), engine.recorded(name));
             let witnesses = record

@@ -3,7 +3,7 @@
 use crate::args::{Compose, Pin};
 use crate::output::{Output, count, print_json, visible};
 use cairn_app::load;
-use cairn_client::publishers::Download;
+use cairn_client::publishers::{Download, Publishers};
 use cairn_client::settings::Settings;
 use cairn_core::atomic::write_whole;
 use cairn_core::failure::{Failure, Kind, Result};
@@ -21,7 +21,7 @@ pub fn run(workspace: &Workspace, args: &Pin, output: Output) -> Result<()> {
     };
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&file)?);
     let document = Document::read(file.strip_prefix(".").unwrap_or(&file), &settings)?;
-    let from = workspace.publishers(&site, Download::Required)?;
+    let from = Publishers { mirrors: site.places(&[]), ..workspace.publishers(Download::Required)? };
     let catalogues =
         catalogue::search(workspace, &from, &site, &settings, &|address| document.mentions(address))?;
     let contexts: Vec<_> = args.build_context.iter().filter_map(|given| given.split('=').next()).collect();
@@ -95,7 +95,7 @@ pub fn compose(workspace: &Workspace, args: &Compose, output: Output) -> Result<
             .hint("name another file with -o"));
     }
     let (site, mut settings) = (args.site.options(), Settings::for_dockerfile(&args.output)?);
-    let from = workspace.publishers(&site, Download::Required)?;
+    let from = Publishers { mirrors: site.places(&[]), ..workspace.publishers(Download::Required)? };
     let catalogue = catalogue::search(workspace, &from, &site, &settings, &|_| false)?.swap_remove(0);
     let find = |text: &String| names::among_published(&catalogue.address, &catalogue.images, text);
     let names: Vec<_> = args.names.iter().map(find).collect::<Result<_>>()?;

@@ -13,7 +13,7 @@ use cairn_trust::authority::Purpose;
 use cairn_trust::policy::Policy;
 use cairn_trust::{expiry, freshness};
 use cairn_workspace::Workspace;
-use cairn_workspace::trust::now;
+use cairn_workspace::trust::{Verifier, now};
 use serde_json::json;
 use std::collections::BTreeMap;
 
@@ -49,7 +49,7 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
             Ok(())
         }
         PolicyCommand::Export { dir, mirrors, digests_only, site } => {
-            let verifier = workspace.verifier(&site.options(), &[], Purpose::Check, false)?;
+            let verifier = Verifier::open(workspace, &site.options(), &[], Purpose::Check, false)?;
             let request = export::ExportOptions {
                 mirrors: &[mirrors.clone(), export::mirrors(&verifier.gate, verifier.publisher_places())]
                     .concat(),
@@ -65,7 +65,7 @@ pub fn run(workspace: &Workspace, command: &PolicyCommand, output: Output) -> Re
 
 fn show(workspace: &Workspace, output: Output) -> Result<()> {
     let trust = workspace.trust()?;
-    let people: Vec<_> = trust.root.people.iter().map(|(id, _)| id.as_str()).collect();
+    let people: Vec<_> = trust.root.people.keys().map(String::as_str).collect();
     let mut lines = vec![
         format!("root {}: {}", trust.root.version, trust.known.digest),
         format!("  {} of {} sign the next one", trust.root.threshold, people.join(", ")),

@@ -8,6 +8,7 @@ use cairn_core::tree::Name;
 use cairn_trust::authority::Purpose;
 use cairn_trust::gate::{Accept, Permit};
 use cairn_workspace::Workspace;
+use cairn_workspace::trust::Verifier;
 use serde_json::json;
 use std::time::Instant;
 
@@ -18,8 +19,8 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
     }
     let (mut pulled, mut has_tree) = (Vec::new(), true);
     let accept = if args.unvouched { Accept::Unvouched } else { Accept::Trusted };
-    for images in workspace.images_by_publisher(&args.names)? {
-        let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Pull, false)?;
+    for images in Verifier::images_by_publisher(workspace, &args.names)? {
+        let verifier = Verifier::open(workspace, &args.site.options(), &images, Purpose::Pull, false)?;
         let names: Vec<Name> = images.iter().map(|image| verifier.name(image)).collect::<Result<_>>()?;
         let required = verifier.required(&args.require.people)?;
         for (image, name) in images.iter().zip(&names) {
@@ -35,7 +36,7 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
                 return Err(Failure::new(Kind::Untrusted, format!("{name} is not trusted")).cause(why));
             }
             has_tree &= workspace.tree_recording(name, permit.image()).is_some();
-            take(workspace, &permit, &places, output)?;
+            take(&verifier, &permit, &places, output)?;
             if !to_pipe {
                 show(&permit, output);
             }
@@ -56,9 +57,9 @@ pub fn run(workspace: &Workspace, args: &Pull, output: Output) -> Result<()> {
     Ok(())
 }
 
-fn take(workspace: &Workspace, permit: &Permit<'_>, places: &[String], output: Output) -> Result<()> {
+fn take(verifier: &Verifier<'_>, permit: &Permit<'_>, places: &[String], output: Output) -> Result<()> {
     let (name, verdict, started) = (&permit.subject().name, permit.verdict(), Instant::now());
-    let bytes = workspace.pull(permit, places)?;
+    let bytes = verifier.pull(permit, places)?;
     let transfer = format!("{} in {:.1} s", size(bytes), started.elapsed().as_secs_f64());
     if verdict.is_trusted() {
         output.note(&format!("{name}: {}; {transfer}", verdict.summary()));

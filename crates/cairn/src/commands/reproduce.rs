@@ -54,7 +54,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     workspace.warn_of_untracked_files();
     require_engines(&witnesses)?;
     conditions::require_variable(&witnesses.same)?;
-    workspace.fetch(&engine, &targets, args.engine_args.offline)?;
+    workspace.supplier(args.engine_args.offline).fetch(&engine, &targets)?;
     if args.once {
         let (equal, failure) = recorded::rebuild(&mut engine, &targets, &witnesses.same, record_in)?;
         for result in equal {
@@ -82,7 +82,7 @@ pub fn run(workspace: &Workspace, args: &Reproduce, output: Output) -> Result<()
     // The second build is offline, and the store may have a finished image without its sources.
     let rebuilt = if args.all { &needed } else { &targets };
     let packages: Vec<_> = rebuilt.iter().filter_map(|name| engine.tree.packages.get(name)).collect();
-    workspace.download(&engine, &packages, args.engine_args.offline)?;
+    workspace.supplier(args.engine_args.offline).download(&engine, &packages)?;
     let mut names: Vec<String> = Vec::new();
     // What is reproduced is known at once, so that an interrupted run costs only what was under way.
     for some in targets.chunks(if args.all { targets.len() } else { engine.options.jobs.max(1) }) {
@@ -139,7 +139,7 @@ fn provide_inputs(
     }
     let pull = workspace.scope().render(&Hint::Command(format!("pull --from URL {}", missing.join(" "))));
     output.note(&format!("The store lacks some inputs, which are built first. To save that time: {pull}"));
-    workspace.fetch(engine, &inputs, args.engine_args.offline)
+    workspace.supplier(args.engine_args.offline).fetch(engine, &inputs)
 }
 
 /// The targets that nobody has reproduced here as they are now, the quickest first.

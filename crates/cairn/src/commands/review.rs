@@ -14,7 +14,7 @@ use cairn_trust::gate::Gate;
 use cairn_trust::people::Role;
 use cairn_trust::subject::{self, Subject};
 use cairn_workspace::Workspace;
-use cairn_workspace::trust::inputs_line;
+use cairn_workspace::trust::review::{self, inputs_line};
 use serde_json::json;
 
 struct Reading<'a> {
@@ -34,8 +34,12 @@ pub fn run(workspace: &Workspace, args: &args::Review, output: Output) -> Result
         false => print!("{text}"),
     };
     let fetch = workspace.sources(args.offline)?;
-    let reading =
-        Reading { workspace, out: workspace.review(&fetch, &write)?, person: person.as_deref(), output };
+    let reading = Reading {
+        workspace,
+        out: review::open(workspace, &fetch, &write)?,
+        person: person.as_deref(),
+        output,
+    };
     match &args.name {
         Some(name) => {
             let signed = gate.as_ref().ok().filter(|gate| gate.judge().is_ok());
@@ -64,7 +68,7 @@ impl Reading<'_> {
         let mut unread = Failure::failed("these were not shown, and will not be signed")
             .hint("if you have read one in another way, sign it by name: cairn sign --review NAME");
         for change in &changes {
-            match self.workspace.show_change(&self.out, change) {
+            match review::show(self.workspace, &self.out, change) {
                 Ok(omissions) => shown.add(self.person, change, omissions),
                 Err(why) => unread = unread.cause(format!("{}: {}", change.title(), why.line())),
             }
@@ -93,7 +97,7 @@ impl Reading<'_> {
             (Some(gate), None) => {
                 let change = Change::of(gate, subject);
                 definition(&self.out, package)?;
-                shown.add(self.person, &change, self.workspace.show_change(&self.out, &change)?);
+                shown.add(self.person, &change, review::show(self.workspace, &self.out, &change)?);
             }
             (None, None) => {
                 self.by_history(package, Some(subject), None)?;

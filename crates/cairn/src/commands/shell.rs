@@ -15,7 +15,7 @@ pub fn run(workspace: &Workspace, args: &Shell, output: Output) -> Result<ExitCo
     let streams = streams(workspace, args)?;
     let engine = workspace.engine(&BuildOptions::ONLINE)?;
     let (name, stage) = workspace.lookup()?.find_stage(&args.stage)?;
-    workspace.provide_images(&engine, std::slice::from_ref(&name), false)?;
+    workspace.supplier(false).provide_images(&engine, std::slice::from_ref(&name))?;
     let shell = engine.shell(&name, stage.as_deref())?;
     give_up_terminal();
     if let Some(error) = &shell.failed {

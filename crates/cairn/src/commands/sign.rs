@@ -169,7 +169,7 @@ impl Desk for Terminal<'_> {
         let Terminal { workspace, consent, .. } = *self;
         let (fetch, other) = (workspace.sources(true)?, workspace.on(workspace.platform().other()));
         let write = |text: &str| eprint!("{text}");
-        let out = Review { searches_large_sources: false, ..workspace.review(&fetch, &write)? };
+        let out = Review { searches_large_sources: false, ..review::open(workspace, &fetch, &write)? };
         for Unseen { change, omitted_parts } in changes {
             if let Some(parts) = omitted_parts {
                 let parts = count(*parts, "part");
@@ -177,7 +177,7 @@ impl Desk for Terminal<'_> {
                 continue;
             }
             let side = if change.platform() == workspace.platform() { workspace } else { &other };
-            if let Err(why) = side.show_change(&out, change) {
+            if let Err(why) = review::show(side, &out, change) {
                 out.omit(&format!("the rest of {}: {}", change.title(), why.what));
                 out.line(&format!(
                     "To see it: cairn {}review {}",

@@ -111,7 +111,7 @@ fn json(overview: &Overview) -> Value {
         tally(overview.verdicts.iter().copied()).into_iter().map(|(status, number)| (status.name(), number));
     let due = due(&overview.agenda).into_iter().map(|((duty, platform, text, people), packages)| {
         let platform = platform.map(Platform::as_str);
-        json!({"kind": duty.name(), "text": text, "people": people, "packages": packages, "platform": platform})
+        json!({"kind": duty, "text": text, "people": people, "packages": packages, "platform": platform})
     });
     json!({
         "event": "status",

@@ -47,7 +47,7 @@ pub fn run(workspace: &Workspace, args: &Test, output: Output) -> Result<()> {
         wanted.retain(|one| tests.contains(&one.test));
     }
     tests.iter().try_for_each(|test| names::require_readable(&engine.tree, test))?;
-    workspace.try_fetch(&engine, &tests, args.engine_args.offline)?;
+    workspace.supplier(args.engine_args.offline).try_fetch(&engine, &tests)?;
     let attempt = engine.attempt(&tests)?;
     let wrong = Vec::from_iter(wanted.iter().filter(|one| !report(&engine, one, &attempt, output)));
     for (name, error) in attempt.failed.iter().filter(|(name, _)| !name.is_test()) {

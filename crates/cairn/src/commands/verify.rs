@@ -29,8 +29,9 @@ pub fn run(workspace: &Workspace, args: &Verify, output: Output) -> Result<()> {
     // A script reads every image's line.
     let may_abridge = std::io::stdout().is_terminal() && !output.json;
     let (mut refused, mut is_in_clone) = (Vec::new(), false);
-    for images in workspace.images_by_publisher(&args.images)? {
-        let verifier = workspace.verifier(&args.site.options(), &images, Purpose::Check, args.offline)?;
+    for images in Verifier::images_by_publisher(workspace, &args.images)? {
+        let verifier =
+            Verifier::open(workspace, &args.site.options(), &images, Purpose::Check, args.offline)?;
         is_in_clone |= verifier.tree.is_some();
         let is_user = !images.is_empty() && workspace.application().is_none() && !workspace.has_team();
         if is_user && let Err(why) = verifier.gate.judge() {

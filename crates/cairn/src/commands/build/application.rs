@@ -33,7 +33,7 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output, may_redate: bo
     let mut engine = super::engine(workspace, args)?;
     let targets = &workspace.lookup()?.targets(&args.names)?[..1];
     engine.targets.extend(targets.iter().cloned());
-    workspace.fetch(&engine, targets, args.engine_args.offline)?;
+    workspace.supplier(args.engine_args.offline).fetch(&engine, targets)?;
     // An attempt neither compares nor records, so a refused image leaves no trace in digests/.
     let attempt = engine.attempt(targets)?;
     if let Some((_, error)) = attempt.failed.into_iter().next() {

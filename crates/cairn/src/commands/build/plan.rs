@@ -8,6 +8,7 @@ use cairn_core::failure::Result;
 
 use cairn_core::tree::Name;
 use cairn_workspace::estimate::Tasks;
+use cairn_workspace::space::{Needs, Room};
 use cairn_workspace::{BuildOptions, Workspace, missing_cross_inputs};
 use serde_json::json;
 
@@ -19,7 +20,7 @@ pub fn show(
     output: Output,
 ) -> Result<()> {
     let (mut own, mut parts) = (Vec::new(), Vec::new());
-    for (image, package) in workspace.missing_pins(args.offline)? {
+    for (image, package) in workspace.supplier(args.offline).missing_pins()? {
         match package {
             Some(package) => own.push(package),
             None => output.note(&format!("First it must fetch {}", visible(image))),
@@ -60,7 +61,7 @@ fn list(
         );
     }
     if !names.is_empty() && workspace.application().is_none() {
-        let (needs, room) = (workspace.needs(engine, &names), workspace.room());
+        let (needs, room) = (Needs::of_build(workspace, engine, &names), Room::of(&engine.store));
         output.note(&format!("That needs {}", needs.describe(room)));
         needs.obstacle(room).inspect(|obstacle| output.warn(&obstacle.line()));
     }

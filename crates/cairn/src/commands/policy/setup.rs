@@ -166,7 +166,7 @@ fn conclude(workspace: &Workspace, args: &Setup, output: Output) -> Result<()> {
     }
     let trust = workspace.trust()?;
 
-    let roots: Vec<&str> = trust.root.people.iter().map(|(person, _)| person.as_str()).collect();
+    let roots: Vec<&str> = trust.root.people.keys().map(String::as_str).collect();
     output.result(
         &format!("root {} is in force for {}", trust.root.version, roots.join(", ")),
         json!({"event": "root-in-force", "version": trust.root.version, "fingerprint": trust.known.digest}),
@@ -188,7 +188,7 @@ fn lifetime(policy: &Policy) -> String {
     format!(
         "A snapshot lasts {lasts}, so {} must renew it every {interval}; once it expires, users are refused.\n\
          A site can hide a withdrawal for up to {lasts}. To change this, edit snapshot-days in trust/policy.toml.",
-        count(policy.snapshot.threshold as usize, "maintainer")
+        count(policy.snapshot.threshold, "maintainer")
     )
 }
 
