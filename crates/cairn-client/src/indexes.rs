@@ -1,17 +1,14 @@
 //! Getting manifests and indexes from places that are not trusted. [`cairn_trust::index`] says what they mean.
 
-use cairn_core::digest::Digest;
+use crate::publishers::{Download, Publishers};
 use cairn_core::image::MAX_DOCUMENT;
 use cairn_core::layout::LOCAL;
-use cairn_core::reference::{Reference, url};
-use cairn_core::store::Store;
-use cairn_core::tree::Name;
+use cairn_core::reference::url;
+use cairn_core::{Digest, Name, Reference, Store};
 use cairn_fetch::image::document;
 use cairn_fetch::image::registry::{PREFIX, RegistryClient, repositories};
 use cairn_trust::index::{self, Images};
 use cairn_trust::pins;
-
-use crate::publishers::{Download, Publishers};
 
 /// The store, and then the places that may have a package's images.
 pub struct Documents<'a> {

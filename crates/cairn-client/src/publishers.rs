@@ -1,9 +1,7 @@
 //! The client for publishers' signatures, with cairn's downloader and store.
 
 use crate::indexes::Documents;
-use cairn_core::digest::Digest;
-use cairn_core::report::Report;
-use cairn_core::store::Store;
+use cairn_core::{Digest, Report, Store};
 use cairn_fetch::image::evidence;
 pub use cairn_trust::client::Download;
 use cairn_trust::client::{self, Transport};

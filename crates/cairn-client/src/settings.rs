@@ -1,16 +1,12 @@
 //! `cairn.toml`: whose images a project trusts, and how its application is built.
 //! docs/guides/applications.md lists the keys.
 
+use cairn_core::tree::application::{SETTINGS, is_tree};
+use cairn_core::tree::read_text;
+use cairn_core::{Digest, Failure, Result, Tree, doing, text, write_whole};
+use cairn_trust::pins;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::text;
-use cairn_core::tree::application::{SETTINGS, is_tree};
-use cairn_core::tree::{Tree, read_text};
-use cairn_trust::pins;
 use toml_edit::{DocumentMut, Item, Key, Table};
 
 /// In the place of a fingerprint.

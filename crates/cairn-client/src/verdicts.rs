@@ -1,17 +1,11 @@
 //! Each publisher's verdict on the images that a project pins.
 
-use std::collections::BTreeMap;
-
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::report::Report;
-use cairn_core::tree::{Name, Package};
-use cairn_trust::gate::{Accept, Bases, Gate, Permit};
-use cairn_trust::pins::{self, Pin};
-use cairn_trust::publisher::Publisher;
-
 use crate::publishers::Publishers;
 use crate::settings::Settings;
+use cairn_core::{Digest, Name, Package, Report, Result};
+use cairn_trust::gate::Bases;
+use cairn_trust::{Accept, Gate, Permit, Pin, Publisher, pins};
+use std::collections::BTreeMap;
 
 /// Judges every pin of these packages that is under the name of a recorded publisher.
 pub fn judge<'p>(

@@ -23,5 +23,10 @@ pub mod tree;
 #[cfg(feature = "date")]
 pub use cairn_format::date;
 pub use cairn_format::{
+    Digest, Failure, Kind, Name, Platform, Reference, Report, Result, doing, write_whole,
+};
+pub use cairn_format::{
     atomic, digest, failure, hint, index, json, name, parallel, platform, reference, report, text, url,
 };
+pub use store::Store;
+pub use tree::{Package, Tree};

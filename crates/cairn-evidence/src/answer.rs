@@ -1,18 +1,13 @@
 //! The verdict on what a user has named, as `cairn verify` and `cairn-verify` print it.
 
-use crate::gate::Gate;
+use crate::Gate;
 use crate::index::{self, Images};
 use crate::witness::{self, Required};
-use cairn_format::date;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind, Result};
 use cairn_format::json::Value;
-use cairn_format::name::{Name, tag};
-use cairn_format::reference::Reference;
-use cairn_format::report::Report;
+use cairn_format::name::tag;
 use cairn_format::text::{redact, visible_line};
-use cairn_rules::statement::Reproduction;
-use cairn_rules::verdict::{Status, Verdict};
+use cairn_format::{Digest, Failure, Kind, Name, Reference, Report, Result, date};
+use cairn_rules::{Reproduction, Status, Verdict};
 use serde_json::json;
 use std::collections::BTreeSet;
 use std::rc::Rc;

@@ -7,7 +7,7 @@
 //!
 //! The bundle is not signed. What it holds is checked exactly as in a tree, and a client never unpacks it.
 
-use cairn_format::digest::Digest;
+use cairn_format::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 
 const HEAD: &[u8] = b"cairn evidence 1\n";

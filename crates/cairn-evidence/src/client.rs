@@ -4,16 +4,12 @@ mod site;
 
 pub use site::SiteOptions;
 
+use crate::gate::Bases;
+use crate::{Gate, Opened, Publisher};
+use cairn_format::reference::url;
+use cairn_format::{Digest, Failure, Kind, Platform, Report, Result};
 use std::path::{Path, PathBuf};
 use std::time::{SystemTime, UNIX_EPOCH};
-
-use crate::gate::{Bases, Gate, Opened};
-use crate::publisher::Publisher;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind, Result};
-use cairn_format::platform::Platform;
-use cairn_format::reference::url;
-use cairn_format::report::Report;
 
 /// Seconds since 1970. A clock before that stops everything that depends on it.
 pub fn now() -> Result<i64> {

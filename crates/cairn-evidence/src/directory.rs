@@ -32,15 +32,10 @@ pub use chain::first_version;
 pub use evidence::Evidence;
 pub use files::TrustFiles;
 
-use crate::envelope::{EnvelopeError, Keyring, MAX_FILE};
-use crate::statement::{self, Root, Statement};
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind};
-use cairn_format::name::Name;
-use cairn_rules::Fault;
-use cairn_rules::ledger::Ledger;
-use cairn_rules::people::{Key, Person};
-use cairn_rules::roots::Unaccepted;
+use crate::envelope::EnvelopeError;
+use crate::{Keyring, MAX_FILE, statement};
+use cairn_format::{Digest, Failure, Kind, Name};
+use cairn_rules::{Fault, Key, Ledger, Person, Root, Statement, Unaccepted};
 use std::ops::Deref;
 use std::sync::Arc;
 

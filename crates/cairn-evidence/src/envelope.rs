@@ -20,11 +20,9 @@ mod ssh;
 pub use openpgp::dearmor;
 pub use ssh::NAMESPACE as SSH_NAMESPACE;
 
-use crate::statement::{self, MAX_SNAPSHOT_BYTES, Statement};
-use cairn_format::digest::Digest;
-use cairn_rules::people::{KeyKind, People};
-use cairn_rules::policy::Algorithms;
-use cairn_rules::quorum::Signed;
+use crate::statement::{self, MAX_SNAPSHOT_BYTES};
+use cairn_format::Digest;
+use cairn_rules::{Algorithms, KeyKind, People, Signed, Statement};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The longest signature file in bytes: a snapshot and its signature.

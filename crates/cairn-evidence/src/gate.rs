@@ -13,16 +13,10 @@ pub use cairn_rules::verdicts::NO_SIGNERS;
 pub use opened::{Bases, Opened};
 pub use permit::{Accept, Permit};
 
-use crate::directory::Evidence;
-use crate::judge::Judge;
-use crate::pins::Pin;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result, doing};
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
-use cairn_rules::subject::{Packages, Subject};
-use cairn_rules::verdict::{Input, Verdict};
+use crate::{Evidence, Judge, Pin};
+use cairn_format::{Digest, Failure, Name, Platform, Result, doing};
 use cairn_rules::verdicts::{self, Case, Verdicts};
+use cairn_rules::{Input, Packages, Subject, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 

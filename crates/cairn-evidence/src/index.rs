@@ -4,12 +4,9 @@
 //! somebody else's only if it has exactly that form. Any other member could make another client choose other bytes:
 //! those written in Go read `Digest` as `digest`.
 
-use cairn_format::digest::Digest;
-use cairn_format::index::MANIFEST_TYPE;
-use cairn_format::index::{Descriptor, Index};
+use cairn_format::index::{Descriptor, Index, MANIFEST_TYPE};
 use cairn_format::json::Value;
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
+use cairn_format::{Digest, Name, Platform};
 use std::collections::BTreeMap;
 
 /// One image for each platform.

@@ -1,11 +1,8 @@
 //! The rules' judge, together with the files that its ledger was read from.
 
-use crate::directory::{DirectoryError, Evidence, KnownRoot, Trust};
 use crate::memory::Memory;
-use crate::upgrade;
-use cairn_rules::judge;
-
-use cairn_rules::roots::SeenSnapshot;
+use crate::{DirectoryError, Evidence, KnownRoot, Trust, upgrade};
+use cairn_rules::{SeenSnapshot, judge};
 use std::ops::Deref;
 use std::rc::Rc;
 

@@ -26,3 +26,13 @@ pub mod statement;
 pub mod trust_state;
 pub mod upgrade;
 pub mod witness;
+
+pub use bundle::Bundle;
+pub use client::{Download, SiteOptions};
+pub use directory::{DirectoryError, Evidence, KnownRoot, Trust, TrustFiles};
+pub use envelope::{Keyring, MAX_FILE};
+pub use gate::{Accept, Gate, Opened, Permit};
+pub use judge::Judge;
+pub use pins::Pin;
+pub use publisher::Publisher;
+pub use trust_state::{StateFile, TrustState};

@@ -1,19 +1,12 @@
 //! The bad news that a client has seen, as a [`Bundle`] beside its `trust.json`. Whatever the evidence has lost is
 //! read from there, and is verified like any other file.
 
-use crate::bundle::Bundle;
-use crate::directory::{Evidence, WITHDRAWALS, signature_directory};
-use crate::envelope::MAX_FILE;
-use crate::judge::Judge;
+use crate::directory::{WITHDRAWALS, signature_directory};
 use crate::state_files::{lock_beside, read_if_present};
-use crate::statement::Reproduction;
-use crate::statement::{Snapshot, Statement};
-use cairn_format::atomic::write_whole;
-use cairn_format::failure::{Failure, Result, doing};
+use crate::{Bundle, Evidence, Judge, MAX_FILE};
+use cairn_format::{Failure, Result, doing, write_whole};
 use cairn_rules::freshness::MAX_GAP;
-use cairn_rules::ledger::Ledger;
-use cairn_rules::quorum::Signed;
-use cairn_rules::statement::{Ground, Objection};
+use cairn_rules::{Ground, Ledger, Objection, Reproduction, Signed, Snapshot, Statement};
 use std::path::PathBuf;
 
 #[derive(Debug, Clone)]

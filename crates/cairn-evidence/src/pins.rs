@@ -1,14 +1,11 @@
 //! Images that a definition pins under the name of a publisher, and that publisher's verdict on them.
 
-use std::fmt;
-use std::rc::Rc;
-
-use cairn_format::digest::Digest;
-use cairn_format::name::Name;
 use cairn_format::reference::{is_host, split_tag};
 use cairn_format::url::Address;
-
-use cairn_rules::verdict::{Input, Verdict};
+use cairn_format::{Digest, Name};
+use cairn_rules::{Input, Verdict};
+use std::fmt;
+use std::rc::Rc;
 
 /// A judged pin. It can become a permit, so only this crate makes one, and nobody can change it:
 ///

@@ -9,17 +9,10 @@
 //! HASH comes from the address, never from anything that the publisher sends. This module uses no network:
 //! the caller downloads the bundle and passes it to [`Publisher::update`].
 
-use crate::bundle::Bundle;
-use crate::directory::{self, DirectoryError, Evidence};
-use crate::gate::Opened;
-use crate::judge::Judge;
-use crate::pins::Pin;
-use crate::trust_state::{StateFile, TrustState};
-use cairn_format::atomic::write_whole;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind, Result, doing};
+use crate::{Bundle, DirectoryError, Evidence, Judge, Opened, Pin, StateFile, TrustState, directory};
 use cairn_format::url::Address;
-use cairn_rules::verdict::Verdict;
+use cairn_format::{Digest, Failure, Kind, Result, doing, write_whole};
+use cairn_rules::Verdict;
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};

@@ -1,6 +1,6 @@
 //! The files in which a client remembers. Several cairn processes can update them at the same time.
 
-use cairn_format::failure::{Result, doing};
+use cairn_format::{Result, doing};
 use rustix::fs::{FlockOperation, flock};
 use std::fs::{self, File};
 use std::io::ErrorKind;

@@ -1,7 +1,7 @@
 //! Reading statements. One that cairn would not write is refused, apart from white space, the order of members,
 //! escapes, and other people's members in `optional`.
 
-use cairn_format::digest::Digest;
+use cairn_format::Digest;
 use cairn_format::json::Value;
 use cairn_rules::Fault;
 pub use cairn_rules::statement::*;

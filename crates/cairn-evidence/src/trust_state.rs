@@ -12,15 +12,12 @@
 //! The default store lies in a cache, which people and programs empty at will: what
 //! protects against a rollback must outlive it.
 
-use crate::directory::{self, Evidence, KnownRoot, Trust};
-use crate::judge::Judge;
 use crate::memory::Memory;
 use crate::state_files::{lock_beside, read_if_present};
-use cairn_format::atomic::write_whole;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result};
+use crate::{Evidence, Judge, KnownRoot, Trust, directory};
 use cairn_format::json::{self, Value};
-use cairn_rules::roots::SeenSnapshot;
+use cairn_format::{Digest, Failure, Result, write_whole};
+use cairn_rules::SeenSnapshot;
 use serde::{Deserialize, Serialize};
 use std::fs;
 use std::os::unix::fs::DirBuilderExt;

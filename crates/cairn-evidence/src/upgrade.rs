@@ -1,14 +1,9 @@
 //! What earlier releases of cairn signed or remembered, translated into today's facts. No other module of the
 //! verifier knows those forms.
 
-use crate::bundle::Bundle;
-use crate::directory::Evidence;
-use crate::judge::Judge;
-use crate::trust_state::StateFile;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Result, doing};
-use cairn_rules::statement::{Entry, Ground, Objection, Root, Snapshot};
-use cairn_rules::{inputs, judge, people};
+use crate::{Bundle, Evidence, Judge, StateFile};
+use cairn_format::{Digest, Result, doing};
+use cairn_rules::{Entry, Ground, Objection, Root, Snapshot, inputs, judge, people};
 use std::io::ErrorKind;
 use std::path::Path;
 

@@ -8,16 +8,10 @@
 //! No root lists these files, and they never enter the ledger, so they can neither count, block nor delay a verdict.
 //! NAME is only the witness's own word; the key is what identifies them.
 
-use crate::directory::{Evidence, Trust};
-use crate::envelope::Keyring;
-use crate::gate::Gate;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result, doing};
+use crate::{Evidence, Gate, Keyring, Trust};
+use cairn_format::{Digest, Failure, Result, doing};
 use cairn_rules::people::is_file;
-use cairn_rules::policy::Algorithms;
-use cairn_rules::quorum::Signed;
-use cairn_rules::statement::{Entry, Reproducer, Reproduction, Statement};
-use cairn_rules::verdict::Verdict;
+use cairn_rules::{Algorithms, Entry, Reproducer, Reproduction, Signed, Statement, Verdict};
 use std::collections::BTreeSet;
 
 pub const DIRECTORY: &str = "signatures/witnesses";

@@ -34,3 +34,12 @@ pub mod report;
 pub mod text;
 #[cfg(feature = "std")]
 pub mod url;
+
+#[cfg(feature = "std")]
+pub use {
+    atomic::write_whole,
+    failure::{Failure, Kind, Result, doing},
+    reference::Reference,
+    report::Report,
+};
+pub use {digest::Digest, name::Name, platform::Platform};

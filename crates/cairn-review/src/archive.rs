@@ -1,8 +1,8 @@
 //! Reading source archives without unpacking them: no name of a stranger reaches the disk.
 
-use cairn_core::digest::{self, Digest};
 use cairn_core::tar::{Entry, Kind};
 use cairn_core::text::visible_line;
+use cairn_core::{Digest, digest};
 use cairn_packed::archive::{self, Error, Limits, OnEntry};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;

@@ -2,10 +2,8 @@
 
 use super::Review;
 use super::archive::{Archive, Item, Key, escaped};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
-use cairn_core::store::Store;
 use cairn_core::text::count;
+use cairn_core::{Digest, Result, Store, doing};
 use cairn_fetch::program;
 use cairn_packed::archive::is_archive;
 use std::fs;

@@ -3,9 +3,7 @@
 use super::history::{earlier, sources_of};
 use super::listing::{Listing, PackageFile};
 use super::{Review, compare, records, sources};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::tree::Package;
+use cairn_core::{Digest, Failure, Package, Result, doing};
 use std::os::unix::ffi::OsStringExt;
 use std::{fs, io};
 

@@ -1,11 +1,9 @@
 //! What git knows of a package's directory.
 
 use super::listing::{Listing, PackageFile};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{self, Source};
 use cairn_core::text::quote;
-use cairn_core::tree::{Name, Package};
+use cairn_core::{Digest, Failure, Name, Package, Result};
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
 use std::collections::{BTreeMap, BTreeSet};

@@ -24,10 +24,9 @@ pub mod records;
 pub mod sources;
 
 use cairn_build::Sources;
-use cairn_core::failure::{Result, doing};
-use cairn_core::store::Store;
 use cairn_core::text::{is_text, visible, visible_line};
-use cairn_core::tree::{FileKind, Package};
+use cairn_core::tree::FileKind;
+use cairn_core::{Package, Result, Store, doing};
 use std::cell::Cell;
 use std::fs;
 use std::path::Path;

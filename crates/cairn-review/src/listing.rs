@@ -1,6 +1,6 @@
 //! Reads the text that a definition digest is the hash of. `cairn-core` `graph::definition` writes it.
 
-use cairn_core::digest::Digest;
+use cairn_core::Digest;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An entry of a package's directory.

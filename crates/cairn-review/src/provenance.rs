@@ -4,10 +4,8 @@ pub mod changes;
 pub mod origins;
 pub mod signature;
 
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
-use cairn_core::store::Store;
 use cairn_core::tree::read_text;
+use cairn_core::{Digest, Result, Store, doing};
 use std::path::{Path, PathBuf};
 
 /// A file of the tree. A missing one is empty.

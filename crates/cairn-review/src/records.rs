@@ -6,10 +6,8 @@ use crate::provenance::origins::{self, Kind, Origin, Origins, stem};
 use crate::provenance::signature::{Keyring, key_path};
 use crate::provenance::{diff_path, read};
 use cairn_build::seeds::generated::{self, Records};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
 use cairn_core::plan::{Source, SourceUrl};
-use cairn_core::tree::Package;
+use cairn_core::{Digest, Failure, Package, Result};
 use cairn_fetch::git::Git;
 use std::fs;
 

@@ -2,10 +2,9 @@
 
 use super::archive::Archive;
 use super::{Review, compare};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::Source;
 use cairn_core::text::count;
+use cairn_core::{Digest, Failure, Result, doing};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The sources of an earlier definition, with their addresses where those are known.

@@ -3,13 +3,11 @@
 use super::{Review, files};
 use cairn_build::Sources;
 use cairn_build::sources::SourceError;
-use cairn_core::digest::Digest;
 use cairn_core::graph::definition_list;
 use cairn_core::plan::SourceUrl;
-use cairn_core::platform::Platform;
-use cairn_core::store::Store;
 use cairn_core::text::visible;
-use cairn_core::tree::{Package, StatCache, Tree};
+use cairn_core::tree::StatCache;
+use cairn_core::{Digest, Package, Platform, Store, Tree};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};

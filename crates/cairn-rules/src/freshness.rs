@@ -5,12 +5,8 @@
 //! trusted, but what they object to or withdraw counts at once. Of two complete snapshots with one number
 //! neither is used, unless this client has seen one of them before.
 
-use crate::ledger::Ledger;
-use crate::policy::Policy;
 use crate::prelude::*;
-use crate::quorum::Signed;
-use crate::roots::{SeenSnapshot, Unaccepted};
-use crate::statement::{Snapshot, Statement};
+use crate::{Ledger, Policy, SeenSnapshot, Signed, Snapshot, Statement, Unaccepted};
 
 /// How far the number of a pending snapshot may lie above the one before it.
 pub const MAX_GAP: i64 = 100;

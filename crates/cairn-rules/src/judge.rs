@@ -6,14 +6,12 @@
 
 mod ties;
 
-use crate::freshness::{self, Candidate, Stale};
-use crate::ledger::Ledger;
 use crate::prelude::*;
-use crate::quorum::{self, Rules, Tally};
-use crate::roots::{SeenSnapshot, Unaccepted};
-use crate::statement::{Entry, Ground, Objection, Snapshot};
-use crate::verdict::{Status, Verdict};
 use crate::withdrawals::{self, Standing};
+use crate::{
+    Candidate, Entry, Ground, Ledger, Objection, Rules, SeenSnapshot, Snapshot, Stale, Status, Tally,
+    Unaccepted, Verdict, freshness, quorum,
+};
 
 /// What a ledger says at one time, to a client with one memory.
 #[derive(Debug)]

@@ -2,12 +2,8 @@
 //!
 //! What could not be read stays in the ledger as a [`Fault`], because it might have been a dispute.
 
-use crate::past::Past;
-use crate::people::People;
-use crate::policy::Policy;
 use crate::prelude::*;
-use crate::quorum::{Rules, Signed};
-use crate::statement::{Root, Snapshot};
+use crate::{Past, People, Policy, Root, Rules, Signed, Snapshot};
 
 #[derive(Debug, Clone)]
 pub struct Ledger {

@@ -39,6 +39,19 @@ pub mod verdict;
 pub mod verdicts;
 pub mod withdrawals;
 
+pub use freshness::{Candidate, Stale};
+pub use ledger::{FoundSignatures, Ledger};
+pub use past::Past;
+pub use people::{Key, KeyKind, People, Person, Role};
+pub use policy::{Algorithms, Group, Policy};
+pub use quorum::{Rules, Signed, Tally};
+pub use roots::{SeenSnapshot, Unaccepted};
+pub use statement::{
+    Entry, Ground, Objection, Opinion, Reproducer, Reproduction, Root, Settlement, Snapshot, Statement,
+};
+pub use subject::{Packages, Subject};
+pub use verdict::{Input, Status, Verdict};
+
 /// What `std` would bring, and the names that every module uses.
 mod prelude {
     pub use crate::Fault;
@@ -51,9 +64,7 @@ mod prelude {
     pub use alloc::vec::Vec;
     pub use alloc::{format, vec};
     pub use cairn_format::date::{self, DAY};
-    pub use cairn_format::digest::Digest;
-    pub use cairn_format::name::Name;
-    pub use cairn_format::platform::Platform;
+    pub use cairn_format::{Digest, Name, Platform};
     pub use serde::{Deserialize, Serialize};
 }
 

@@ -10,8 +10,8 @@
 //! thief could go on signing with a revoked key, and choose the date. No line here makes a snapshot current or
 //! counts as a vote.
 
+use crate::SeenSnapshot;
 use crate::prelude::*;
-use crate::roots::SeenSnapshot;
 
 /// Its name below `trust/`.
 pub const FILE: &str = "past.txt";

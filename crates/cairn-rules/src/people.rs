@@ -17,8 +17,8 @@
 //! PERSON, the directory's name, is the identity that is counted: lower-case letters,
 //! digits and `-`. A machine has the role `machine` and no other.
 
+use crate::Signed;
 use crate::prelude::*;
-use crate::quorum::Signed;
 use cairn_format::date::Date;
 
 /// What somebody may sign.

@@ -36,8 +36,8 @@
 //! A field that is unknown, a threshold of 0 or one that the people in the tree can
 //! never reach is refused when the policy is loaded, not when an image is.
 
-use crate::people::{People, Role};
 use crate::prelude::*;
+use crate::{People, Role};
 
 /// The whole policy.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]

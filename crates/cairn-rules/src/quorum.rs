@@ -25,11 +25,8 @@
 mod count;
 mod objections;
 
-use crate::past::Past;
-use crate::people::People;
-use crate::policy::Policy;
 use crate::prelude::*;
-use crate::statement::{Objection, Reproduction, Statement};
+use crate::{Objection, Past, People, Policy, Reproduction, Statement};
 
 pub use count::count;
 pub use objections::{Dissent, Said};

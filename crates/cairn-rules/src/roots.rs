@@ -6,9 +6,8 @@
 //! nobody can be added or removed without enough of those who were there before, and
 //! nobody can be named who does not hold his key.
 
-use crate::people::{People, Role};
 use crate::prelude::*;
-use crate::statement::Root;
+use crate::{People, Role, Root};
 
 /// Why a root or a snapshot is not accepted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -1,10 +1,8 @@
 //! The images that are said to be current: by a tree, or by a publisher's last release.
 
-use crate::inputs;
 use crate::judge::Judge;
 use crate::prelude::*;
-use crate::statement::Entry;
-use crate::verdict::Input;
+use crate::{Entry, Input, inputs};
 
 /// One package of the tree, with the image that `digests/` records for it.
 #[derive(Debug, Clone)]

@@ -1,8 +1,7 @@
 //! What is known of one image. The default is "not trusted".
 
 use crate::prelude::*;
-use crate::quorum::Tally;
-use crate::statement::Entry;
+use crate::{Entry, Tally};
 
 /// Where an image stands, from best to worst.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]

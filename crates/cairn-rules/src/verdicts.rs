@@ -3,13 +3,9 @@
 //!
 //! [`Verdicts::of`] fills the table once, and [`Verdicts::judge`] is the one path for current and older images.
 
-use crate::inputs;
 use crate::judge::Judge;
 use crate::prelude::*;
-use crate::statement::Entry;
-use crate::statement::{Snapshot, Statement};
-use crate::subject::{Packages, Subject};
-use crate::verdict::{Input, Status, Verdict};
+use crate::{Entry, Input, Packages, Snapshot, Statement, Status, Subject, Verdict, inputs};
 use cairn_format::platform::TWINS;
 
 /// What every verdict says in a tree without signers.

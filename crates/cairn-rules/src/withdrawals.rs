@@ -1,10 +1,8 @@
 //! One maintainer withdraws an image. That stands until as many maintainers as sign a snapshot have named both the
 //! withdrawal and the image in a reinstatement.
 
-use crate::ledger::Ledger;
-use crate::past;
 use crate::prelude::*;
-use crate::statement::{Ground, Objection, Statement};
+use crate::{Ground, Ledger, Objection, Statement, past};
 
 /// One image of a withdrawal that has not ended.
 #[derive(Debug, Clone)]

@@ -1,12 +1,10 @@
 //! The first ceremony: what its first participant answered, and the policy that follows from that.
 
-use cairn_core::atomic::write_whole;
-use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::json::{self, Value};
+use cairn_core::{Failure, Result, doing, write_whole};
 use cairn_trust::expiry::NOTICE;
-use cairn_trust::people::People;
-use cairn_trust::policy::{Algorithms, Policy};
 use cairn_trust::state_files::read_if_present;
+use cairn_trust::{Algorithms, People, Policy};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fs;

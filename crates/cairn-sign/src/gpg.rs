@@ -1,7 +1,7 @@
 //! The keys in gpg's keyring, and the certificate that goes into `trust/keys` for one of them.
 
 use crate::program;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::{Failure, Result};
 use std::process::Command;
 
 /// A primary key or a subkey.

@@ -8,8 +8,8 @@
 //! in-toto signs a document's canonical form: members sorted, nothing between tokens,
 //! only `"` and `\` escaped.
 
-use cairn_core::digest::Digest;
-use cairn_trust::statement::Entry;
+use cairn_core::Digest;
+use cairn_trust::Entry;
 
 /// The name of the only step.
 pub const STEP: &str = "build";

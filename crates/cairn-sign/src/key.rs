@@ -5,14 +5,10 @@ pub mod lifetime;
 use crate::gpg;
 use crate::policy::copies;
 use crate::signer::{Signer, short, ssh_fingerprint};
-use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::report::Report;
-use cairn_trust::directory::{Evidence, TrustFiles};
-use cairn_trust::envelope::{EnvelopeError, Keyring};
-use cairn_trust::people::{People, Person};
-use cairn_trust::policy::Algorithms;
+use cairn_core::{Failure, Report, Result, doing, write_whole};
+use cairn_trust::envelope::EnvelopeError;
+use cairn_trust::{Algorithms, Evidence, Keyring, People, Person, TrustFiles};
 use std::path::{Path, PathBuf};
 use toml_edit::{Array, DocumentMut, value};
 

@@ -9,18 +9,15 @@ mod signed;
 pub use signed::SeenRoot;
 
 use crate::signer::Signer;
-use cairn_core::atomic::write_whole;
 use cairn_core::date::DAY;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::directory::{
-    self, DirectoryError, Evidence, KnownRoot, TrustFiles, root_directory, root_file,
-};
-use cairn_trust::envelope::Keyring;
+use cairn_core::{Failure, Result, doing, write_whole};
+use cairn_trust::directory::{self, root_directory, root_file};
 use cairn_trust::past::FILE as PAST;
-use cairn_trust::people::{Key, People, Person, Role};
-use cairn_trust::policy::Policy;
 use cairn_trust::roots::{self, Signers};
-use cairn_trust::statement::{Root, Statement};
+use cairn_trust::{
+    DirectoryError, Evidence, Key, Keyring, KnownRoot, People, Person, Policy, Role, Root, Statement,
+    TrustFiles,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,6 +1,6 @@
 //! Running gpg and ssh-keygen.
 
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::{Failure, Result, doing};
 use std::io::Write;
 use std::process::{Command, Stdio};
 

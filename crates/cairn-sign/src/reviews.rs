@@ -10,13 +10,8 @@ pub use releases::{Comparison, Release};
 pub use shown::Shown;
 
 use crate::snapshot::Content;
-use cairn_core::failure::Result;
-use cairn_core::name::Name;
-use cairn_core::platform::Platform;
-use cairn_trust::gate::Gate;
-use cairn_trust::judge::Judge;
-use cairn_trust::statement::Entry;
-use cairn_trust::subject::Subject;
+use cairn_core::{Name, Platform, Result};
+use cairn_trust::{Entry, Gate, Judge, Subject};
 
 /// One thing that a signature would stand behind.
 pub enum Change<'a> {

@@ -15,16 +15,8 @@ pub use seen::Seen;
 use crate::reviews::Unseen;
 use crate::signer::Signer;
 use cairn_build::record::BuildRecord;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::platform::Platform;
-use cairn_core::report::Report;
-use cairn_core::store::Store;
-use cairn_core::tree::{Name, Tree};
-use cairn_trust::directory::{self, FoundSignatures, Trust};
-use cairn_trust::gate::Gate;
-use cairn_trust::people::Role;
-use cairn_trust::statement::Statement;
-use cairn_trust::subject::Subject;
+use cairn_core::{Failure, Name, Platform, Report, Result, Store, Tree, doing};
+use cairn_trust::{FoundSignatures, Gate, Role, Statement, Subject, Trust, directory};
 use std::collections::BTreeSet;
 
 /// One person at one sitting. What is signed stands in `vote`, `set`, `settle` and `snapshot`.

@@ -5,15 +5,11 @@
 //! agent or from the private key file beside the public one.
 
 use crate::{gpg, program};
-use cairn_core::atomic::write_whole;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::directory::{Evidence, Trust, signature_limit};
-use cairn_trust::envelope::{Keyring, SSH_NAMESPACE};
-use cairn_trust::gate::Gate;
-use cairn_trust::people::{Key, KeyKind, Person};
-use cairn_trust::policy::Algorithms;
-use cairn_trust::statement::Statement;
+use cairn_core::{Failure, Result, doing, write_whole};
+use cairn_trust::directory::signature_limit;
+use cairn_trust::envelope::SSH_NAMESPACE;
 pub(crate) use cairn_trust::witness::key_id as short;
+use cairn_trust::{Algorithms, Evidence, Gate, Key, KeyKind, Keyring, Person, Statement, Trust};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};

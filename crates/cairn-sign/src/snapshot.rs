@@ -3,17 +3,11 @@
 
 pub(crate) mod hold;
 
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
-use cairn_trust::freshness::{self, Candidate};
-use cairn_trust::gate::Gate;
-use cairn_trust::judge::Judge;
+use cairn_core::{Digest, Failure, Name, Platform, Result, doing};
 use cairn_trust::quorum::CLOCK_SLACK;
-use cairn_trust::statement::{Entry, Ground, Objection, Snapshot};
-use cairn_trust::subject::Subject;
-use cairn_trust::{expiry, upgrade};
+use cairn_trust::{
+    Candidate, Entry, Gate, Ground, Judge, Objection, Snapshot, Subject, expiry, freshness, upgrade,
+};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub struct Content {

@@ -6,19 +6,12 @@ mod recorded;
 
 pub use commands::{build_command, cairn};
 
-use cairn_core::failure::{Result, doing};
-use cairn_core::platform::Platform;
-use cairn_core::store::Store;
-use cairn_core::tree::Name;
+use cairn_core::{Name, Platform, Result, Store, doing};
 use cairn_sign::ceremony::{Answers, DEFAULT_PEOPLE};
 use cairn_sign::policy::Proposal;
 use cairn_sign::snapshot::Content;
-use cairn_trust::directory::{Evidence, TrustFiles};
 use cairn_trust::expiry::{self, Deadline, Expiring};
-use cairn_trust::freshness::Stale;
-use cairn_trust::gate::Gate;
-use cairn_trust::people::{People, Role};
-use cairn_trust::subject::Subject;
+use cairn_trust::{Evidence, Gate, People, Role, Stale, Subject, TrustFiles};
 use std::collections::BTreeSet;
 use std::path::Path;
 

@@ -1,11 +1,8 @@
 //! What a change costs.
 
 use crate::impact::{self, Use};
-use cairn_core::failure::{Result, doing};
-use cairn_core::graph;
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
-use cairn_trust::gate::Gate;
+use cairn_core::{Name, Platform, Result, doing, graph};
+use cairn_trust::Gate;
 use cairn_workspace::Workspace;
 use cairn_workspace::estimate::Estimator;
 use std::sync::Arc;

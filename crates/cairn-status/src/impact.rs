@@ -1,16 +1,12 @@
 //! Which packages have changed, and what that means for the others.
 
 use cairn_build::record::{BuildRecord, Origin};
-use cairn_core::digest::Digest;
 use cairn_core::json::Value;
-use cairn_core::layout;
 use cairn_core::plan::{Base, CopyFrom, ImageRef, Op, Plan};
-use cairn_core::store::Store;
 use cairn_core::tar::{Reader, Strictness};
-use cairn_core::tree::{Configs, Name, Tree};
-use cairn_trust::gate::Gate;
-use cairn_trust::inputs;
-use cairn_trust::subject::Subject;
+use cairn_core::tree::Configs;
+use cairn_core::{Digest, Name, Store, Tree, layout};
+use cairn_trust::{Gate, Subject, inputs};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{BufReader, Read};

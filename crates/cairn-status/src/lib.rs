@@ -14,10 +14,9 @@ pub use cost::Impact;
 
 use crate::agenda::{Agenda, Duty};
 use cairn_client::publishers::Download;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::{Failure, Result};
 use cairn_sign::signer::{Signer, current_person};
-use cairn_trust::gate::Gate;
-use cairn_trust::verdict::Status;
+use cairn_trust::{Gate, Status};
 use cairn_workspace::Workspace;
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -2,12 +2,9 @@
 
 use crate::agenda::{Duty, Task, cairn};
 use cairn_client::publishers::{Download, Publishers};
-use cairn_core::failure::Result;
-use cairn_core::platform::Platform;
 use cairn_core::text::quote;
-use cairn_trust::gate::Gate;
-use cairn_trust::pins::{self, Pin};
-use cairn_trust::verdict::Status;
+use cairn_core::{Platform, Result};
+use cairn_trust::{Gate, Pin, Status, pins};
 use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
 

@@ -2,19 +2,15 @@
 //! verified and shown like any other file.
 
 use crate::agenda::{Agenda, Duty, Task};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
 use cairn_core::text::quote;
+use cairn_core::{Digest, Result};
 use cairn_fetch::git::Git;
 use cairn_review::history::History;
 use cairn_sign::policy::Proposal;
 use cairn_sign::reviews::Release;
-use cairn_trust::directory::{Evidence, KnownRoot, SETS, read_root, root_directory};
-use cairn_trust::envelope::MAX_FILE;
-use cairn_trust::gate::Gate;
-use cairn_trust::inputs;
-use cairn_trust::judge::Judge;
+use cairn_trust::directory::{SETS, read_root, root_directory};
 use cairn_trust::past::FILE as PAST;
+use cairn_trust::{Evidence, Gate, Judge, KnownRoot, MAX_FILE, inputs};
 use cairn_workspace::Workspace;
 use std::collections::BTreeSet;
 use std::path::Path;

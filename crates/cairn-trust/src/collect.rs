@@ -1,13 +1,8 @@
 //! Putting the evidence of a tree into a [`Bundle`].
 
-use crate::bundle::{self, Bundle, DROPPED};
-use crate::directory::{self, DirectoryError, Evidence, Trust};
-use crate::envelope::MAX_FILE;
-use crate::gate::Gate;
-use crate::judge::Judge;
-use crate::{inputs, witness};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
+use crate::bundle::{self, DROPPED};
+use crate::{Bundle, DirectoryError, Evidence, Gate, Judge, MAX_FILE, Trust, directory, inputs, witness};
+use cairn_core::{Digest, Result, doing};
 use std::sync::Arc;
 
 /// Everything that a client without the tree needs.

@@ -1,11 +1,10 @@
 //! What quorums have released or ended, as the lines that a later root keeps in [`crate::past`].
 
-use crate::directory::{Evidence, Trust, TrustFiles};
-use crate::freshness::{self, Stale};
-use crate::past::{self, Past};
-use crate::statement::{Entry, Root, Settlement, Statement};
-use crate::{Fault, quorum, withdrawals};
-use cairn_core::digest::Digest;
+use crate::{
+    Entry, Evidence, Fault, Past, Root, Settlement, Stale, Statement, Trust, TrustFiles, freshness, past,
+    quorum, withdrawals,
+};
+use cairn_core::Digest;
 
 /// Every decision, counted by this root and its files, whoever has signed them.
 pub fn under(evidence: &Evidence, root: &Root, files: TrustFiles, now: i64) -> Result<Past, Stale> {

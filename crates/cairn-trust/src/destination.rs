@@ -1,19 +1,12 @@
 //! A directory or registry that a tree is about to be published to. Its users have accepted what it holds, so the
 //! tree must carry on from there. Only signed files decide that.
 
-use crate::bundle::Bundle;
-use crate::directory::{self, Evidence, KnownRoot, Trust};
-use crate::freshness::{self, Candidate};
-use crate::gate::Gate;
-use crate::judge::Judge;
-use crate::people::Key;
-use crate::statement::{Entry, Statement};
-use crate::{collect, expiry};
+use crate::{
+    Bundle, Candidate, Entry, Evidence, Gate, Judge, Key, KnownRoot, Statement, Trust, collect, directory,
+    expiry, freshness,
+};
 use cairn_core::date::DAY;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
+use cairn_core::{Digest, Failure, Kind, Name, Platform, Result};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare

@@ -1,12 +1,9 @@
 //! What expires when, and when it is time to renew it.
 
-use crate::directory::Trust;
-use crate::gate::Gate;
-use crate::policy::Policy;
-use crate::statement::Snapshot;
+use crate::{Gate, Policy, Snapshot, Trust};
+use cairn_core::Name;
 use cairn_core::date::{self, DAY};
 use cairn_core::text::count;
-use cairn_core::tree::Name;
 use std::collections::BTreeSet;
 use std::fmt;
 

@@ -1,6 +1,6 @@
 //! The texts of definitions, and how two of them differ.
 
-use cairn_core::name::Name;
+use cairn_core::Name;
 pub use cairn_rules::inputs::*;
 
 /// The inputs whose images differ, if the two texts differ in nothing else.

@@ -14,8 +14,7 @@ pub mod near_miss;
 pub mod policy;
 pub mod subject;
 
-pub use cairn_evidence::{
-    answer, bundle, client, directory, envelope, gate, index, judge, pins, publisher, state_files, statement,
-    trust_state, upgrade, witness,
-};
-pub use cairn_rules::{Fault, freshness, past, people, quorum, roots, toml, verdict, withdrawals};
+// Both crates have these two modules, and those of `cairn-evidence` build on the others.
+pub use cairn_evidence::*;
+pub use cairn_evidence::{judge, statement};
+pub use cairn_rules::*;

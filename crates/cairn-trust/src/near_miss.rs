@@ -3,10 +3,8 @@
 //! A definition is every file beside the Containerfile, with its run bit. An editor's file, or
 //! a stick that knows no run bits, makes another one of it, and then nobody's vote counts.
 
-use crate::directory::Trust;
-use crate::inputs;
-use crate::subject::Subject;
-use cairn_core::tree::Package;
+use crate::{Subject, Trust, inputs};
+use cairn_core::Package;
 use std::collections::BTreeSet;
 
 /// The difference from a definition that somebody signed, if that is all; `None` if this one

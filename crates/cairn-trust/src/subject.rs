@@ -1,16 +1,9 @@
 //! What a signature or a verification is about: packages, as the tree has them now.
 
-use crate::gate::Opened;
-use crate::pins::Pin;
-use crate::trust_state::StateFile;
-use cairn_core::digest::Digest;
+use crate::{Opened, Pin, StateFile};
 use cairn_core::digests::Digests;
-use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::graph;
-use cairn_core::layout;
-use cairn_core::store::Store;
-use cairn_core::tree::{Name, Tree};
-use cairn_rules::subject::Packages;
+use cairn_core::{Digest, Failure, Kind, Name, Result, Store, Tree, graph, layout};
+use cairn_rules::Packages;
 pub use cairn_rules::subject::Subject;
 use std::collections::BTreeMap;
 use std::path::Path;

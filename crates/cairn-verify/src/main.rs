@@ -6,17 +6,13 @@
 mod web;
 
 use cairn_evidence::answer::{self, Answer};
-use cairn_evidence::client::{self, Download, Publishers, SiteOptions};
-use cairn_evidence::gate::Gate;
+use cairn_evidence::client::{self, Publishers};
 use cairn_evidence::witness::Required;
-use cairn_evidence::{index, trust_state};
-use cairn_format::failure::{Failure, Result, doing};
+use cairn_evidence::{Download, Gate, SiteOptions, index, trust_state};
 use cairn_format::hint::{Hint, Scope};
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
-use cairn_format::reference::Reference;
 use cairn_format::text::{redact, visible};
-use cairn_rules::verdict::Status;
+use cairn_format::{Failure, Name, Platform, Reference, Result, doing};
+use cairn_rules::Status;
 use clap::Parser;
 use std::io::Write;
 use std::path::PathBuf;

@@ -1,15 +1,12 @@
 //! Downloads from published directories and public registries. Nothing that arrives is believed.
 
-use cairn_evidence::client::{Download, Publishers, Transport};
-use cairn_evidence::{index, pins};
-use cairn_format::atomic::write_whole;
-use cairn_format::digest::Digest;
+use cairn_evidence::client::{Publishers, Transport};
+use cairn_evidence::{Download, index, pins};
 use cairn_format::index::{Descriptor, INDEX_TYPE, MANIFEST_TYPE};
 use cairn_format::json::Value;
-use cairn_format::name::Name;
 use cairn_format::reference::url;
-use cairn_format::report::Report;
 use cairn_format::url::{Address, is_url};
+use cairn_format::{Digest, Name, Report, write_whole};
 use flate2::read::GzDecoder;
 use std::fs::File;
 use std::io::Read;

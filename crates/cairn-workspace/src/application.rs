@@ -1,8 +1,8 @@
 //! The application that a command is about.
 
+use cairn_core::Name;
 use cairn_core::hint::ApplicationArguments;
 use cairn_core::text::quote;
-use cairn_core::tree::Name;
 use std::path::PathBuf;
 
 /// The build arguments that Docker gives to every RUN line, declared or not.

@@ -11,11 +11,9 @@ use cairn_build::drivers::Foreign;
 use cairn_build::record::BuildRecord;
 use cairn_build::request::Circumstances;
 use cairn_build::{Engine, Options, gc};
-use cairn_core::failure::{Failure, Result};
-use cairn_core::parallel;
 use cairn_core::store::Freed;
 use cairn_core::tree::application::records;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::{Failure, Name, Result, Tree, parallel};
 use std::path::PathBuf;
 use std::sync::Arc;
 

@@ -2,7 +2,8 @@
 
 use crate::space;
 use cairn_build::{Cost, Engine, Machine, Speed};
-use cairn_core::tree::{Name, Tree, read_text};
+use cairn_core::tree::read_text;
+use cairn_core::{Name, Tree};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -3,13 +3,10 @@
 //! image is. An application is named by its directory.
 
 use crate::{Application, Workspace};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
-use cairn_core::graph;
 use cairn_core::layout::{self, LOCAL};
-use cairn_core::reference::Reference;
 use cairn_core::text::count;
-use cairn_core::tree::{Configs, Name, RECIPE, Tree};
+use cairn_core::tree::{Configs, RECIPE};
+use cairn_core::{Digest, Failure, Name, Reference, Result, Tree, graph};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 

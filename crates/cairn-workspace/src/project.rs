@@ -1,9 +1,8 @@
 //! Where things are: the project's directory and the store.
 
 use cairn_build::reproduce::second_site;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::store::Store;
 use cairn_core::tree::application::is_tree;
+use cairn_core::{Failure, Result, Store, doing};
 use std::path::{Path, PathBuf};
 
 /// The tree that was named, or the nearest one upwards, or the one that this program was installed with.

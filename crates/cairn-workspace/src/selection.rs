@@ -4,9 +4,8 @@
 //! package and runs in such a directory, or `--tree` is one.
 
 use crate::{Application, OpenOptions, Overrides, Workspace, names};
-use cairn_core::failure::{Failure, Result, doing};
-
 use cairn_core::tree::application::{GROUP, SETTINGS, dockerfile, is_tree, records};
+use cairn_core::{Failure, Result, doing};
 use std::path::{Path, PathBuf};
 
 /// The parts of a command line that can select an application.

@@ -5,10 +5,9 @@
 use crate::{Application, BuildOptions, Supplier, Workspace};
 use cairn_build::Engine;
 use cairn_build::seeds::Ancestry;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
+use cairn_core::tree::StatCache;
 use cairn_core::tree::application::SETTINGS;
-use cairn_core::tree::{Name, StatCache, Tree};
+use cairn_core::{Digest, Failure, Name, Result, Tree};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 

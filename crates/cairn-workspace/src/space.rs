@@ -2,10 +2,9 @@
 
 use crate::Workspace;
 use cairn_build::{Engine, Machine, Sizes};
-use cairn_core::failure::{Failure, Result};
-use cairn_core::store::Store;
 use cairn_core::text::{count, size};
-use cairn_core::tree::{Name, read_text};
+use cairn_core::tree::read_text;
+use cairn_core::{Failure, Name, Result, Store};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 

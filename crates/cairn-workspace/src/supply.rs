@@ -3,8 +3,7 @@
 use crate::space::require_room;
 use crate::{BuildOptions, Workspace};
 use cairn_build::{Engine, Event, gc};
-use cairn_core::failure::Result;
-use cairn_core::tree::{Name, Package, Tree};
+use cairn_core::{Name, Package, Result, Tree};
 use std::path::Path;
 
 /// Gets what builds in a workspace need.

@@ -12,16 +12,11 @@ pub use verifier::Verifier;
 use crate::Workspace;
 use cairn_client::publishers::{Download, Publishers};
 use cairn_client::verdicts;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
 use cairn_core::tree::application::is_tree;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::{Digest, Failure, Name, Result, Tree};
 use cairn_sign::policy::Proposal;
-use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::Gate;
 use cairn_trust::subject::{self, Side};
-use cairn_trust::trust_state::{self, StateFile};
-use cairn_trust::{destination, expiry, upgrade};
+use cairn_trust::{Evidence, Gate, StateFile, Trust, destination, expiry, trust_state, upgrade};
 
 impl Workspace {
     /// Judges by the project's own signatures, as they are on the disk now.

@@ -1,9 +1,7 @@
 //! The places to ask for images and signatures.
 
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Result};
-use cairn_format::reference::{Reference, url};
-use cairn_format::text;
+use cairn_format::reference::url;
+use cairn_format::{Digest, Failure, Reference, Result, text};
 use std::path::Path;
 
 /// `--from` and `--root`.

@@ -5,11 +5,10 @@ use super::{
     DirectoryError, Evidence, KnownRoot, Result, Trust, TrustFiles, read_root, readable_roots,
     root_directory, root_versions,
 };
-use crate::envelope::Keyring;
-use crate::statement::{Root, Statement};
-use cairn_format::digest::Digest;
-use cairn_rules::ledger::Ledger;
-use cairn_rules::roots::{self, Signers, Unaccepted};
+use crate::Keyring;
+use cairn_format::Digest;
+use cairn_rules::roots::{self, Signers};
+use cairn_rules::{Ledger, Root, Statement, Unaccepted};
 
 impl Trust {
     /// Reads `trust/`. `known` is what was accepted before. Without it, the chain begins at the first root.

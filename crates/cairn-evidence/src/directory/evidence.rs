@@ -1,10 +1,8 @@
 //! Where `trust/`, `signatures/` and `snapshots/` are read from.
 
 use super::{DirectoryError, Result, unreadable};
-use crate::bundle::Bundle;
-use crate::envelope::MAX_FILE;
-use cairn_format::digest::Digest;
-use cairn_format::name::Name;
+use crate::{Bundle, MAX_FILE};
+use cairn_format::{Digest, Name};
 use cairn_rules::inputs;
 use cairn_rules::people::is_file as is_trusted_name;
 use rustix::fs::{Mode, OFlags};

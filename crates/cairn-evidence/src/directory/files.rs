@@ -1,14 +1,10 @@
 //! The policy, the people and their keys: what a root document lists.
 
 use super::{DirectoryError, Evidence, Result, copy_of_file, refuse_conflict, unreadable};
-use crate::envelope::Keyring;
-use crate::statement::Root;
+use crate::Keyring;
 use crate::upgrade::files_of;
-use cairn_format::digest::Digest;
-use cairn_format::text;
-use cairn_rules::past::{self, Past};
-use cairn_rules::people::{Key, People, Person};
-use cairn_rules::policy::Policy;
+use cairn_format::{Digest, text};
+use cairn_rules::{Key, Past, People, Person, Policy, Root, past};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The longest file below `trust/`, in bytes.

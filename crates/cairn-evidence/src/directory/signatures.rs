@@ -2,14 +2,10 @@
 
 use super::{Evidence, Result, SETS, Trust, WITHDRAWALS, signature_directory, signature_limit, unreadable};
 use crate::bundle::DROPPED;
-use crate::envelope::{self, Keyring, MAX_FILE};
-use cairn_format::digest::Digest;
-use cairn_format::name::Name;
-use cairn_format::parallel;
-use cairn_rules::Fault;
-use cairn_rules::ledger::{Draft, FoundSignatures, Ledger};
-use cairn_rules::quorum::Signed;
-use cairn_rules::statement::Statement;
+use crate::{Keyring, MAX_FILE, envelope};
+use cairn_format::{Digest, Name, parallel};
+use cairn_rules::ledger::Draft;
+use cairn_rules::{Fault, FoundSignatures, Ledger, Signed, Statement};
 use std::collections::BTreeSet;
 
 impl Keyring {

@@ -6,7 +6,7 @@
 
 use super::{EnvelopeError, Result, check_key, shape};
 use crate::statement::MAX_SNAPSHOT_BYTES;
-use cairn_rules::policy::Algorithms;
+use cairn_rules::Algorithms;
 use pgp::composed::{Deserializable, SignedPublicKey};
 use pgp::crypto::hash::HashAlgorithm;
 use pgp::packet::{

@@ -9,7 +9,6 @@
 
 use super::openpgp::{certificate, take_apart};
 use super::{Result, shape};
-
 use pgp::packet::PacketTrait;
 use pgp::ser::Serialize;
 use pgp::types::{EddsaLegacyPublicParams, KeyDetails, PublicParams, SignatureBytes};

@@ -1,7 +1,7 @@
 //! SSH signatures: one line of statement, then an armored SSHSIG over it.
 
 use super::{EnvelopeError, Result, check_key, shape};
-use cairn_rules::policy::Algorithms;
+use cairn_rules::Algorithms;
 use ssh_key::public::{KeyData, RsaPublicKey};
 use ssh_key::{Algorithm, HashAlg, LineEnding, PublicKey, SshSig};
 use std::collections::BTreeMap;

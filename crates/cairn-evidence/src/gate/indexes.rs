@@ -2,11 +2,8 @@
 
 use super::Gate;
 use crate::index::{self, Images};
-use crate::statement::Snapshot;
-use cairn_format::digest::Digest;
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
-use cairn_rules::verdict::{Status, Verdict};
+use cairn_format::{Digest, Name, Platform};
+use cairn_rules::{Snapshot, Status, Verdict};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 

@@ -4,17 +4,9 @@
 //! where there is no Dockerfile to read.
 
 use super::Gate;
-use crate::directory::{DirectoryError, Evidence};
-use crate::judge::Judge;
-use crate::pins::{self, Pin};
-use crate::trust_state::{StateFile, TrustState};
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind, Result};
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
-use cairn_rules::roots::Unaccepted;
-use cairn_rules::subject::Packages;
-use cairn_rules::verdict::{Input, Status, Verdict};
+use crate::{DirectoryError, Evidence, Judge, Pin, StateFile, TrustState, pins};
+use cairn_format::{Digest, Failure, Kind, Name, Platform, Result};
+use cairn_rules::{Input, Packages, Status, Unaccepted, Verdict};
 use std::collections::BTreeMap;
 use std::path::Path;
 use std::rc::Rc;

@@ -1,14 +1,9 @@
 //! The only place where a verdict becomes a permission.
 
 use super::Gate;
-use crate::index;
-use crate::pins::Pin;
-use cairn_format::digest::Digest;
-use cairn_format::failure::{Failure, Kind, Result};
-use cairn_format::name::Name;
-use cairn_format::platform::Platform;
-use cairn_rules::subject::Subject;
-use cairn_rules::verdict::{Status, Verdict};
+use crate::{Pin, index};
+use cairn_format::{Digest, Failure, Kind, Name, Platform, Result};
+use cairn_rules::{Status, Subject, Verdict};
 use std::rc::Rc;
 
 /// What a command accepts. None accepts an objection, an expired snapshot or a rollback.

@@ -5,11 +5,9 @@
 
 use crate::compare;
 use cairn_build::seeds::generated::{Record, Records};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::store::Store;
 use cairn_core::tar::Kind;
 use cairn_core::text::count;
+use cairn_core::{Digest, Result, Store};
 use cairn_packed::archive::{self, Error, Limits};
 use percent_encoding::percent_decode_str;
 use std::collections::BTreeMap;

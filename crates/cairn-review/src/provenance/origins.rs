@@ -1,9 +1,7 @@
 //! `provenance/origins.tsv`: who vouches for the hash of each source.
 
 use cairn_build::seeds::generated::rows;
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::text;
+use cairn_core::{Digest, Result, text};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;

@@ -1,9 +1,7 @@
 //! Upstream's detached signatures. GnuPG checks them in a directory of its own, without an agent or a key server.
 
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::store::{Store, TempDir};
+use cairn_core::store::TempDir;
+use cairn_core::{Digest, Failure, Result, Store, doing, write_whole};
 use cairn_fetch::program;
 use cairn_packed::Packing;
 use cairn_packed::archive::{self, Limits};

@@ -2,11 +2,8 @@
 //! the objections to the old one still count against the same bytes.
 
 use super::Judge;
-use crate::freshness::Candidate;
-use crate::ledger::Ledger;
 use crate::prelude::*;
-use crate::statement::{Entry, Reproduction};
-use crate::statement::{Ground, Objection, Statement};
+use crate::{Candidate, Entry, Ground, Ledger, Objection, Reproduction, Statement};
 
 /// By image and platform, then by definition and its package, if that is known. It holds only definitions that
 /// somebody may have objected to.

@@ -2,12 +2,12 @@
 
 use super::objections::{Dissent, Said, Settlements};
 use super::{CLOCK_SLACK, Rules, Signed, Tally, Vote};
-use crate::ledger::FoundSignatures;
-use crate::people::{Key, KeyKind, People, Person, Role};
-use crate::policy::Group;
 use crate::prelude::*;
 use crate::quorum::TooFew;
-use crate::statement::{Entry, Ground, Opinion, Reproducer, Reproduction, Statement};
+use crate::{
+    Entry, FoundSignatures, Ground, Group, Key, KeyKind, Opinion, People, Person, Reproducer, Reproduction,
+    Role, Statement,
+};
 use cairn_format::name::tag;
 use core::cmp::Reverse;
 

@@ -1,10 +1,8 @@
 //! Rule 2: who got something else, and what the roots settled.
 
 use super::Rules;
-use crate::past;
 use crate::prelude::*;
-use crate::quorum::Tally;
-use crate::statement::{Entry, Settlement};
+use crate::{Entry, Settlement, Tally, past};
 use core::fmt;
 
 /// A counting statement of somebody who did not get the image in question.

@@ -3,15 +3,9 @@
 use super::{LIFETIME, last_day};
 use crate::gpg;
 use crate::policy::Proposal;
-use cairn_core::date;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::report::Report;
-use cairn_trust::directory::TrustFiles;
-use cairn_trust::envelope::MAX_FILE;
-use cairn_trust::people::{Key, KeyKind, Person};
+use cairn_core::{Digest, Failure, Report, Result, date, doing};
 use cairn_trust::quorum::CLOCK_SLACK;
-use cairn_trust::statement::{Ground, Statement};
+use cairn_trust::{Ground, Key, KeyKind, MAX_FILE, Person, Statement, TrustFiles};
 use std::collections::BTreeSet;
 use toml_edit::{DocumentMut, Value, value};
 

@@ -1,12 +1,9 @@
 //! What a root document changes, for the person who is about to sign it.
 
 use super::Proposal;
-use cairn_core::date;
-use cairn_core::digest::Digest;
 use cairn_core::text::{count, visible_line};
-use cairn_trust::envelope::{self, MAX_FILE};
-use cairn_trust::people::{Person, Role};
-use cairn_trust::statement::{Root, Statement};
+use cairn_core::{Digest, date};
+use cairn_trust::{MAX_FILE, Person, Role, Root, Statement, envelope};
 use std::collections::BTreeSet;
 
 const LOST_KEY: &str = "Warning: every root signer must sign each change, so one lost key is final: the team would \

@@ -2,11 +2,9 @@
 
 use super::Proposal;
 use super::changes::Earlier;
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_trust::directory::{Evidence, TrustFiles, copy_of_file, read_root, root_versions};
-use cairn_trust::statement::Root;
+use cairn_core::{Digest, Result, write_whole};
+use cairn_trust::directory::{copy_of_file, read_root, root_versions};
+use cairn_trust::{Evidence, Root, TrustFiles};
 
 /// Copies those of the files that the root lists.
 pub(super) fn keep(evidence: &Evidence, root: &Root, files: &TrustFiles) -> Result<()> {

@@ -2,10 +2,9 @@
 //! thresholds. Only proposals are checked, so roots that are signed already stay valid.
 
 use super::Proposal;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
 use cairn_core::text::visible_line;
 use cairn_core::tree::application::{GROUP, is_tree};
+use cairn_core::{Digest, Failure, Result};
 use std::fs;
 
 /// `cairn policy setup` names this group in `[sets]` before a tree has it.

@@ -3,12 +3,10 @@
 
 use super::Proposal;
 use cairn_core::date::DAY;
-use cairn_core::failure::{Failure, Result};
 use cairn_core::text::{count, visible_line};
-use cairn_trust::decided;
-use cairn_trust::directory::TrustFiles;
-use cairn_trust::past::{FILE, Past};
-use cairn_trust::statement::Root;
+use cairn_core::{Failure, Result};
+use cairn_trust::past::FILE;
+use cairn_trust::{Past, Root, TrustFiles, decided};
 use std::collections::BTreeSet;
 
 impl Proposal {

@@ -9,12 +9,10 @@
 
 use super::Proposal;
 use super::changes::Earlier;
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::{Digest, Failure, Result, doing, write_whole};
+use cairn_trust::Root;
 use cairn_trust::directory::{read_root, root_file};
 use cairn_trust::state_files::read_if_present;
-use cairn_trust::statement::Root;
 use std::path::PathBuf;
 
 /// A root document whose changes its signer has agreed to. Only [`Proposal::show`] makes one.

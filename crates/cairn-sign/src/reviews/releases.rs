@@ -1,12 +1,7 @@
 //! Which released definitions a definition is compared with, and whether it is a step back.
 
-use cairn_core::digest::Digest;
-use cairn_trust::freshness::Stale;
-use cairn_trust::inputs;
-use cairn_trust::judge::Judge;
-use cairn_trust::roots::Unaccepted;
-use cairn_trust::statement::Entry;
-use cairn_trust::subject::Subject;
+use cairn_core::Digest;
+use cairn_trust::{Entry, Judge, Stale, Subject, Unaccepted, inputs};
 
 /// A package as a complete snapshot lists it.
 #[derive(Debug, Clone, PartialEq, Eq)]

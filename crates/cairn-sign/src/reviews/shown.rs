@@ -8,11 +8,8 @@
 //! Lines of earlier releases end after DEFINITION.
 
 use super::Change;
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::store::Store;
-use cairn_trust::subject::Subject;
+use cairn_core::{Digest, Result, Store, write_whole};
+use cairn_trust::Subject;
 use std::path::PathBuf;
 
 /// Stands for a reader who gave no name.

@@ -1,11 +1,10 @@
 //! A vote says that the signer's machine built the image, with tools that the team trusts.
 
 use super::Session;
-use cairn_build::Builder;
 use cairn_build::record::{BuildRecord, Origin};
-use cairn_build::reproduce;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::subject::Subject;
+use cairn_build::{Builder, reproduce};
+use cairn_core::{Failure, Result, doing};
+use cairn_trust::Subject;
 
 impl Session<'_> {
     /// `record` if this signer can vouch for it, and otherwise the record of a new build.

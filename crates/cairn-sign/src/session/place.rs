@@ -4,12 +4,8 @@
 //! not: it stands until the roots settle it, also if its author has changed his mind.
 
 use super::Session;
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_trust::quorum::{self, Signed};
-use cairn_trust::statement::Statement;
-use cairn_trust::subject::Subject;
+use cairn_core::{Digest, Result, write_whole};
+use cairn_trust::{Signed, Statement, Subject, quorum};
 use std::collections::BTreeSet;
 
 /// The other image, if the statement objects to `image`.

@@ -2,11 +2,8 @@
 
 use super::Session;
 use crate::reviews::{self, Shown, Unseen};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result};
-use cairn_core::platform::Platform;
-use cairn_trust::statement::Opinion;
-use cairn_trust::subject::Subject;
+use cairn_core::{Digest, Failure, Platform, Result};
+use cairn_trust::{Opinion, Subject};
 use std::collections::BTreeSet;
 
 /// What the signer has been shown, and has agreed to.

@@ -1,14 +1,9 @@
 //! `cairn sign` without names: everything that this person has not signed yet, with one signature.
 
 use super::{Seen, Session};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
+use cairn_core::{Digest, Result};
 use cairn_trust::directory::SETS;
-use cairn_trust::expiry;
-use cairn_trust::people::Role;
-use cairn_trust::quorum::{self, Signed};
-use cairn_trust::statement::Statement;
-use cairn_trust::subject::Subject;
+use cairn_trust::{Role, Signed, Statement, Subject, expiry, quorum};
 
 /// So many entries stay below the size limit of a statement.
 const ENTRIES_PER_SET: usize = 4000;

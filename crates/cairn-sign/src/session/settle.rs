@@ -4,12 +4,10 @@
 //! the image again.
 
 use super::Session;
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::{Failure, Result, doing};
 use cairn_trust::directory::signature_directory;
-use cairn_trust::people::Role;
 use cairn_trust::quorum::{self, CLOCK_SLACK, Dissent};
-use cairn_trust::statement::{Entry, Settlement, Statement};
-use cairn_trust::subject::Subject;
+use cairn_trust::{Entry, Role, Settlement, Statement, Subject};
 
 impl Session<'_> {
     /// Signs that `image` is right, for the package's definition and for each other one under which it is disputed.

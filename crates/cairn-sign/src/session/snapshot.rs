@@ -2,15 +2,11 @@
 
 use super::{Seen, Session};
 use crate::snapshot::{Content, hold, last_number};
-use cairn_core::atomic::write_whole;
 use cairn_core::date::{self, DAY};
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_trust::freshness::{Candidate, Stale};
-use cairn_trust::inputs;
-use cairn_trust::judge::Judge;
-use cairn_trust::people::Role;
-use cairn_trust::statement::{Entry, Ground, Objection, Snapshot, Statement};
-use cairn_trust::trust_state::TrustState;
+use cairn_core::{Failure, Result, doing, write_whole};
+use cairn_trust::{
+    Candidate, Entry, Ground, Judge, Objection, Role, Snapshot, Stale, Statement, TrustState, inputs,
+};
 
 impl Session<'_> {
     /// Signs what the tree says now. Returns the snapshot.

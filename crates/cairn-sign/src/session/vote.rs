@@ -4,19 +4,11 @@ use super::Session;
 use crate::{host, in_toto};
 use cairn_build::record::{BuildRecord, Origin};
 use cairn_build::{listing, reproduce};
-use cairn_core::atomic::write_whole;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::layout;
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
-use cairn_trust::gate::{Accept, Gate};
-use cairn_trust::people::Role;
-use cairn_trust::pins::Pin;
-use cairn_trust::statement::{Dispute, Entry, Reproducer, Reproduction, Statement};
-use cairn_trust::subject::Subject;
-use cairn_trust::verdict::Status;
-use cairn_trust::{directory, inputs};
+use cairn_core::{Digest, Failure, Name, Platform, Result, doing, layout, write_whole};
+use cairn_trust::statement::Dispute;
+use cairn_trust::{
+    Accept, Entry, Gate, Pin, Reproducer, Reproduction, Role, Statement, Status, Subject, directory, inputs,
+};
 use std::path::PathBuf;
 
 const CREATOR: &str = concat!("cairn ", env!("CARGO_PKG_VERSION"));

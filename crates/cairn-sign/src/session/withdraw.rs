@@ -2,15 +2,10 @@
 
 use super::Session;
 use crate::snapshot::{Content, hold};
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::platform::Platform;
+use cairn_core::{Digest, Failure, Platform, Result, doing};
 use cairn_trust::directory::WITHDRAWALS;
-use cairn_trust::people::Role;
-use cairn_trust::statement::{Entry, Ground, Objection, Reinstatement, Snapshot, Statement, Withdrawal};
-use cairn_trust::trust_state::TrustState;
-use cairn_trust::verdict::Status;
-use cairn_trust::withdrawals;
+use cairn_trust::statement::{Reinstatement, Withdrawal};
+use cairn_trust::{Entry, Ground, Objection, Role, Snapshot, Statement, Status, TrustState, withdrawals};
 use std::collections::{BTreeMap, BTreeSet};
 
 impl Session<'_> {

@@ -1,12 +1,8 @@
 //! `cairn sign --witness`: somebody outside the team says that they got the same image.
 
 use super::Session;
-use cairn_core::atomic::write_whole;
-use cairn_core::failure::{Failure, Kind, Result, doing};
-use cairn_trust::envelope::Keyring;
-use cairn_trust::statement::{Reproducer, Reproduction, Statement};
-use cairn_trust::subject::Subject;
-use cairn_trust::witness;
+use cairn_core::{Failure, Kind, Result, doing, write_whole};
+use cairn_trust::{Keyring, Reproducer, Reproduction, Statement, Subject, witness};
 
 impl Session<'_> {
     /// Signs the local build of a package, on the same terms as a vote. `key` is the signer's public key file.

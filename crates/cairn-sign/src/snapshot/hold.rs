@@ -1,14 +1,8 @@
 //! When a snapshot repeats a platform's released images instead of listing those in `digests/`. A platform is held
 //! as a whole, because its images are built from one another.
 
-use cairn_core::failure::{Result, doing};
-use cairn_core::platform::Platform;
-use cairn_core::tree::Name;
-use cairn_trust::expiry;
-use cairn_trust::gate::Gate;
-use cairn_trust::judge::Judge;
-use cairn_trust::statement::{Entry, Objection};
-use cairn_trust::verdict::Status;
+use cairn_core::{Name, Platform, Result, doing};
+use cairn_trust::{Entry, Gate, Judge, Objection, Status, expiry};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How far a platform has followed the changes to its released packages.

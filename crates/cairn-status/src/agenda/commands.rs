@@ -4,14 +4,10 @@ use super::{Agenda, Duty, Task};
 use crate::impact::{built_here, records};
 use cairn_build::record::Origin;
 use cairn_build::reproduce;
-use cairn_core::failure::Result;
 use cairn_core::hint::{Hint, Scope};
-use cairn_core::platform::Platform;
-use cairn_core::store::Store;
-use cairn_core::tree::Name;
+use cairn_core::{Name, Platform, Result, Store};
 use cairn_sign::reviews::{self, Shown};
-use cairn_trust::gate::Gate;
-use cairn_trust::subject::Subject;
+use cairn_trust::{Gate, Subject};
 use std::collections::BTreeSet;
 
 /// With more packages than this, a build names none and so takes all.

@@ -3,21 +3,12 @@
 use super::recorded::Recorded;
 use super::{Duty, Task, active};
 use crate::impact::built_here;
-use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
-use cairn_core::store::Store;
-use cairn_core::tree::Name;
+use cairn_core::{Digest, Name, Result, Store, doing};
 use cairn_sign::reviews::{Comparison, Release};
-use cairn_trust::directory::FoundSignatures;
-use cairn_trust::expiry;
-use cairn_trust::gate::{Accept, Gate};
-use cairn_trust::judge::Judge;
-use cairn_trust::people::{KeyKind, Role};
-use cairn_trust::policy::Group;
-use cairn_trust::quorum::{self, Rules, Signed, Tally};
-use cairn_trust::statement::{Entry, Statement};
-use cairn_trust::subject::Subject;
-use cairn_trust::verdict::Status;
+use cairn_trust::{
+    Accept, Entry, FoundSignatures, Gate, Group, Judge, KeyKind, Role, Rules, Signed, Statement, Status,
+    Subject, Tally, expiry, quorum,
+};
 use std::collections::BTreeSet;
 
 /// A task, and how many people must do it.

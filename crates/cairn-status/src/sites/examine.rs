@@ -1,19 +1,12 @@
 //! What one site lacks: first its signatures are compared with the clone's, and then its tags are read.
 
 use super::{Finding, Site};
-use cairn_core::failure::Result;
-use cairn_core::platform::Platform;
-use cairn_core::store::Store;
 use cairn_core::text::redact;
+use cairn_core::{Platform, Result, Store};
 use cairn_fetch::skopeo::is_absent;
 use cairn_publish::release;
 use cairn_publish::tags::{self, BadTag, Fault};
-use cairn_trust::bundle::Bundle;
-use cairn_trust::directory::Evidence;
-use cairn_trust::gate::Gate;
-use cairn_trust::statement::Snapshot;
-use cairn_trust::verdict::Status;
-use cairn_trust::{destination, expiry};
+use cairn_trust::{Bundle, Evidence, Gate, Snapshot, Status, destination, expiry};
 use std::sync::Arc;
 
 /// Registries limit requests, so a site that nobody named is asked for the tags of only so many packages.

@@ -4,10 +4,8 @@ use super::BuildOptions;
 use crate::{Supplier, Workspace};
 use cairn_build::record::BuildRecord;
 use cairn_build::{Engine, emulator, pinned};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::platform::{CROSS, Platform};
-use cairn_core::tree::Name;
+use cairn_core::platform::CROSS;
+use cairn_core::{Digest, Name, Platform, Result};
 
 /// The amd64 inputs of these packages that the store lacks.
 pub fn missing_cross_inputs(Engine { store, tree, .. }: &Engine, packages: &[Name]) -> Vec<(Name, Digest)> {

@@ -3,9 +3,7 @@
 use super::BuildOptions;
 use crate::Workspace;
 use cairn_build::Engine;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::graph;
-use cairn_core::tree::{Name, Tree};
+use cairn_core::{Failure, Name, Result, Tree, doing, graph};
 use std::sync::Arc;
 
 impl Workspace {

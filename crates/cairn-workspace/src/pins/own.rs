@@ -4,10 +4,8 @@ use crate::{BuildOptions, Supplier, Workspace};
 use cairn_build::pinned;
 use cairn_client::indexes;
 use cairn_client::publishers::{Download, Publishers};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
 use cairn_core::layout::LOCAL;
-use cairn_core::tree::Name;
+use cairn_core::{Digest, Name, Result};
 use cairn_trust::pins;
 
 impl Workspace {

@@ -6,10 +6,8 @@ use super::receive::receive;
 use crate::Workspace;
 use cairn_build::Engine;
 use cairn_build::record::BuildRecord;
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::graph;
-use cairn_core::tree::Name;
-use cairn_trust::gate::{Accept, Gate};
+use cairn_core::{Failure, Name, Result, doing, graph};
+use cairn_trust::{Accept, Gate};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 

@@ -3,11 +3,8 @@
 use super::Verifier;
 use cairn_build::engine::pulled::register_prebuilt;
 use cairn_build::record::{BuildRecord, Origin};
-use cairn_core::failure::{Failure, Result, doing};
-use cairn_core::layout;
-use cairn_core::report::Report;
-use cairn_core::store::Store;
-use cairn_trust::gate::Permit;
+use cairn_core::{Failure, Report, Result, Store, doing, layout};
+use cairn_trust::Permit;
 
 impl Verifier<'_> {
     /// Downloads an image, which builds then use if the tree records it. Returns the number of bytes that came.

@@ -2,8 +2,7 @@
 
 use crate::Workspace;
 use cairn_build::Sources;
-use cairn_core::failure::{Failure, Result};
-use cairn_core::tree::Name;
+use cairn_core::{Failure, Name, Result};
 use cairn_review::{Review, files};
 use cairn_sign::reviews::{Change, Release};
 use cairn_trust::inputs;

@@ -5,15 +5,12 @@ mod references;
 use super::SiteOptions;
 use crate::{Workspace, names};
 use cairn_client::publishers::{Download, Publishers};
-use cairn_core::failure::{Failure, Kind, Result};
-use cairn_core::reference::{Reference, url};
-use cairn_core::tree::{Name, Tree};
+use cairn_core::reference::url;
+use cairn_core::{Failure, Kind, Name, Reference, Result, Tree};
 use cairn_fetch::image::registry;
-use cairn_trust::answer;
 use cairn_trust::authority::{self, Authority, Purpose, Situation};
-use cairn_trust::directory::{Evidence, Trust};
-use cairn_trust::gate::{Accept, Gate, Opened, Permit};
 use cairn_trust::witness::Required;
+use cairn_trust::{Accept, Evidence, Gate, Opened, Permit, Trust, answer};
 
 /// A gate, and the places that have its images.
 pub struct Verifier<'a> {

@@ -2,13 +2,10 @@
 
 use super::Verifier;
 use cairn_client::indexes::{self, Documents};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::reference::Reference;
-use cairn_core::tree::Name;
+use cairn_core::{Digest, Name, Reference, Result};
+use cairn_trust::Status;
 use cairn_trust::answer::Answer;
 use cairn_trust::index::Images;
-use cairn_trust::verdict::Status;
 
 impl Verifier<'_> {
     /// Judges what a container engine would get for `image`.
