@@ -117,7 +117,7 @@ class Collection(unittest.TestCase):
     def test_gc_keeps_the_work_of_an_unreadable_definition(self) -> None:
         world = unsigned()
         world.pull("uma", "--unvouched", TOP)
-        world.days = 100
+        world.day = 100
         for who in "ada", "uma":
             world.recipe(BASE).write_text("<<<<<<< HEAD\n")
             self.assertIn(BASE, world.cairn(who, "gc"))

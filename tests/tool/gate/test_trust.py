@@ -87,7 +87,7 @@ class Unvouched(unittest.TestCase):
 
     def test_unvouched_never_passes_an_expired_snapshot(self) -> None:
         world = World(signed())
-        world.days = 31
+        world.day = 31
         self.assertIn("expired", world.pull("uma", "--unvouched", TOP, status=4))
         (world.tree / "snapshots/2").mkdir()
         self.assertIn("expired", world.pull("uma", "--unvouched", TOP, status=4))

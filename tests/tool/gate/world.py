@@ -1,21 +1,17 @@
 """A small tree, three people with real keys, and a web server for what they publish."""
 
-import atexit
 import functools
 import hashlib
 import json
 import os
-import shutil
 import subprocess
-import tempfile
 from pathlib import Path
 
-from programs import need, shifted_clock
+from programs import need
+from simulation import CAIRN, CHECKOUT, Simulation, work_directory
 from webserver import read_published, serve
 
-CHECKOUT = Path(__file__).resolve().parents[3]
-CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
-WORK = Path(tempfile.mkdtemp(prefix="gate."))
+WORK = work_directory("gate")
 ENVIRONMENT = {"PATH": os.environ["PATH"], "HOME": str(WORK), "GNUPGHOME": str(WORK / "gnupg"), "CAIRN_YES": "1"}
 BASE, TOP = "core/base", "core/top"
 POLICY = """version = 1
@@ -25,13 +21,6 @@ maximum-age = { signature-days = 3650, snapshot-days = 30 }
 snapshot = { threshold = 1 }
 groups.default = { maintainers = 1, reviewers = 1, reproducers = 2 }
 """
-
-
-@atexit.register
-def clean_up() -> None:
-    if shutil.which("gpgconf"):
-        subprocess.run(["gpgconf", "--kill", "all"], env=ENVIRONMENT, check=False)
-    shutil.rmtree(WORK)
 
 
 def run(*command: object, **variables: str) -> subprocess.CompletedProcess[str]:
@@ -46,35 +35,42 @@ def published(path: str) -> bytes | None:
 HOST = serve(published)
 
 
-class World:
-    """core/top contains core/base. There is one world at a time; each person has a store in it."""
+class World(Simulation):
+    """core/top contains core/base. Everybody works in one tree, with one keyring and a store each."""
 
     root = WORK / "world"
     tree, site, export = root / "tree", root / "site", root / "export"
 
     def __init__(self, start: Path | None = None) -> None:
-        self.days = 0
-        shutil.rmtree(self.root, ignore_errors=True)
-        if start:
-            shutil.copytree(start, self.root, symlinks=True)
-        else:
+        super().__init__(start)
+        if not start:
             self.define(BASE, "1")
             self.define(TOP, "1")
             self.cairn("ada", "build", "--update")
 
+    def home(self, _: str) -> Path:
+        return WORK
+
+    def directory(self, _: str) -> Path:
+        return CHECKOUT
+
+    def variables(self, who: str) -> dict[str, str]:
+        return ENVIRONMENT | {"CAIRN_PERSON": who}
+
     def attempt(self, who: str, *words: object) -> subprocess.CompletedProcess[str]:
-        """Runs cairn `self.days` from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
-        clock = {}
-        if self.days and (words[0] not in ("build", "sign") or "--snapshot" in words):
-            clock = shifted_clock(self.days)
-        return run(CAIRN, "--tree", self.tree, "--home", self.root / who, *words, CAIRN_PERSON=who, **clock)
+        """Runs cairn `self.day` days from now. Builds and votes are not shifted: skopeo's clock cannot be moved."""
+        days = self.day if words[0] not in ("build", "sign") or "--snapshot" in words else 0
+        command = [CAIRN, "--tree", self.tree, "--home", self.root / who, *words]
+        with self.start(who, command, days, stderr=subprocess.PIPE) as process:
+            streams = process.communicate()
+        self.note(who, words, process.returncode, b"".join(streams))
+        return subprocess.CompletedProcess(words, process.returncode, *map(bytes.decode, streams))
 
     def cairn(self, who: str, *words: object, status: int = 0) -> str:
         """Both output streams of a command that must end with `status`."""
         ended = self.attempt(who, *words)
-        output = ended.stdout + ended.stderr
-        assert ended.returncode == status, f"{words}: status {ended.returncode}, not {status}\n{output}"
-        return output
+        assert ended.returncode == status, f"the status is not {status}: {self.log[-1]}"
+        return ended.stdout + ended.stderr
 
     def recipe(self, name: str) -> Path:
         return self.tree / "packages" / name / "Containerfile"
@@ -156,7 +152,7 @@ def signed() -> Path:
     (WORK / "gnupg").mkdir(mode=0o700)
     roles = [f"--role={role}" for role in ("maintainer", "reviewer", "reproducer", "root")]
     for who in "ada", "bob", "dan":
-        run("gpg", "--batch", "--passphrase=", "--quick-generate-key", f"{who}@example.org", "ed25519", "sign", "never")
+        world.gpg_key(who)
         world.cairn(who, "key", "add", who, *roles, "--gpg", f"{who}@example.org", "--not-after=2099-01-01")
     (world.tree / "trust/policy.toml").write_text(POLICY)
     world.cairn("ada", "policy", "propose", "--threshold=1", "--days=3650")
@@ -165,4 +161,4 @@ def signed() -> Path:
     world.snapshot()
     world.publish()
     world.export_policy()
-    return Path(shutil.copytree(world.root, WORK / "signed", symlinks=True))
+    return world.save("signed")

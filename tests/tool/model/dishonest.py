@@ -124,7 +124,7 @@ class Committer:
         roles = "--role maintainer --role reviewer --role reproducer --role root"
         opinions = {"mallory": "--propose", "mallory2": "--review"}
         for name in opinions:
-            self.cairn(f"key add {name} --organisation {name} {roles} --ssh {self.world.new_key(self.who, name)}")
+            self.cairn(f"key add {name} --organisation {name} {roles} --ssh {self.world.ssh_key(self.who, name)}")
         self.cairn("policy propose --threshold 2")
         for name in opinions:
             self.cairn(f"policy sign --as {name}")

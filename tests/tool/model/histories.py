@@ -57,10 +57,10 @@ def found(world: World) -> str:
     world.run("origin", "git init -q --bare")
     for who in "ada", "bob", "eve":
         world.run(who, f"git clone -q {clone('origin')} .")
-        world.new_key(who)
+        world.ssh_key(who)
         if who == "ada":
             define(who, LIB, "")
-            world.run(who, f"cairn key add ci --organisation ci --role machine --ssh {world.new_key('ci')}")
+            world.run(who, f"cairn key add ci --organisation ci --role machine --ssh {world.ssh_key('ci')}")
         world.run(who, f"cairn policy setup {who} --people 3 --organisation {who} --repository {SITE}")
         world.commit(who)
         world.push(who)
@@ -73,8 +73,8 @@ def found(world: World) -> str:
 def start() -> tuple[Users, Continuity]:
     """Makes and saves the world that every history begins with."""
     install_programs()
-    SOURCES.mkdir(parents=True)
     world = World()
+    SOURCES.mkdir(parents=True)
     users = Users(Team(world), found(world))
     users.team.write("ada", LIB, "hole")
     users.team.write("ada", WEB)
@@ -110,7 +110,7 @@ def start() -> tuple[Users, Continuity]:
     world.run("app", f"echo FROM {SITE}/{WEB} >Dockerfile && cairn pin --from {SITE} --root {users.fingerprint}")
     users.ask("uma", SITE, PLATFORMS[0])
     world.log.clear()
-    shutil.copytree(ROOT, WORK / "start", symlinks=True)
+    world.save("start")
     return users, continuity
 
 
@@ -119,8 +119,7 @@ class History:
         self.dice, self.has_upheavals = random.Random(seed), has_upheavals
         self.users, self.continuity = copy.deepcopy(start())
         self.team, self.world, self.party = self.users.team, self.users.world, PARTIES[seed % len(PARTIES)]
-        shutil.rmtree(ROOT)
-        shutil.copytree(WORK / "start", ROOT, symlinks=True)
+        self.world.restore(WORK / "start")
         registry.STORED.clear()
         self.steps: list[str] = []
 
@@ -161,7 +160,7 @@ class History:
         old = re.search(r'SHA256:[^"]+', (clone(who) / f"trust/keys/{who}/person.toml").read_text())[0]
         self.team.turn(who)
         self.world.run(
-            who, f"cairn key add {who} --ssh {self.world.new_key(who)} && cairn key {command} {who} --key {old}"
+            who, f"cairn key add {who} --ssh {self.world.ssh_key(who)} && cairn key {command} {who} --key {old}"
         )
         self.world.commit(who)
         self.team.finish()

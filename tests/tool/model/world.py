@@ -3,40 +3,29 @@
 Every text that goes into an image is a *mark* such as `good-7`, so a test can tell who has seen it and who runs it.
 """
 
-import atexit
 import contextlib
-import dataclasses
 import functools
 import io
 import json
 import os
 import re
-import shlex
 import shutil
-import subprocess
 import tarfile
-import tempfile
 from collections.abc import Callable
 from pathlib import Path
 
 import registry
-from programs import shifted_clock
+from simulation import CAIRN, Result, Simulation, work_directory
 from webserver import read_published, serve
 
-CHECKOUT = Path(__file__).resolve().parents[3]
-CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/debug/cairn")
-WORK = Path(tempfile.mkdtemp(prefix="model."))
-atexit.register(shutil.rmtree, WORK)
+WORK = work_directory("model")
 ROOT = WORK / "world"
 SITE_FILES, SOURCES = ROOT / "site", ROOT / "sources"
 SITE, REGISTRY = serve(functools.partial(read_published, SITE_FILES)), registry.start()
 LIB, TOOL, WEB = "core/lib", "core/tool", "pallet/web"
 PLATFORMS = "linux/amd64", "linux/arm64"
 MARK = re.compile(r"(?:good|evil|hole)-\d+")
-GIT_SETTINGS = """[user]
-name = somebody
-email = somebody@example.org
-[init]
+GIT_SETTINGS = """[init]
 defaultBranch = main
 templateDir =
 [maintenance]
@@ -56,19 +45,12 @@ def install_programs() -> None:
             (WORK / "bin" / name).symlink_to(path)
 
 
-@dataclasses.dataclass
-class Result:
-    status: int
-    text: str
+class World(Simulation):
+    root = ROOT
 
-    def objects(self) -> list[dict]:
-        return [json.loads(line) for line in self.text.splitlines() if line.startswith("{")]
-
-
-class World:
     def __init__(self) -> None:
-        self.day, self.marks = 0, 0
-        self.log: list[str] = []
+        super().__init__()
+        self.marks = 0
         # The marks that have been written into each package, and those of the images that somebody has objected to.
         self.written: dict[str, set[str]] = {LIB: set(), TOOL: set(), WEB: set()}
         self.objected: set[str] = set()
@@ -81,51 +63,28 @@ class World:
         """To every version that exists."""
         self.objected |= self.written[name]
 
-    def start(self, who: str, line: str, **streams: int) -> subprocess.Popen[bytes]:
-        home = ROOT / who
-        (home / "clone").mkdir(parents=True, exist_ok=True)
-        variables = {"PATH": f"{WORK}/bin", "HOME": home, "CAIRN_HOME": home / "store", "CAIRN_SOURCES": SOURCES}
-        variables |= {"GIT_CONFIG_GLOBAL": WORK / "gitconfig", "GIT_CEILING_DIRECTORIES": WORK, "TMPDIR": WORK}
-        variables |= {"DOCKER_HOST": f"unix://{WORK}/no-docker", "CAIRN_YES": "1"}
-        variables |= shifted_clock(self.day if "cairn" in line else 0)
-        words = ["sh", "-c", line] if re.search("[&|>;*]", line) else shlex.split(line)
-        return subprocess.Popen(words, cwd=home / "clone", env=variables, stderr=subprocess.STDOUT, **streams)
+    def variables(self, who: str) -> dict[str, str]:
+        git = {"GIT_CONFIG_GLOBAL": f"{WORK}/gitconfig", "GIT_CEILING_DIRECTORIES": str(WORK)}
+        places = {"PATH": f"{WORK}/bin", "CAIRN_SOURCES": str(SOURCES), "TMPDIR": str(WORK)}
+        return super().variables(who) | git | places
 
-    def record(self, who: str, line: str, status: int, output: bytes) -> Result:
-        text = output.decode(errors="replace").replace("\r\n", "\n")
-        self.log.append(f"day {self.day}, {who}$ {line}    # {status}\n{text}")
-        assert "panicked at" not in text, text
-        return Result(status, text)
-
-    def attempt(self, who: str, line: str) -> Result:
-        with self.start(who, line, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE) as process:
-            output = process.stdout.read()
-        return self.record(who, line, process.returncode, output)
+    def attempt(self, who: str, line: str, status: int | None = None) -> Result:
+        return self.execute(who, line, status, self.day if "cairn" in line else 0)
 
     def run(self, who: str, line: str) -> str:
-        result = self.attempt(who, line)
-        assert result.status == 0, self.log[-1]
-        return result.text
+        return self.attempt(who, line, 0).text
 
     def at_terminal(self, who: str, line: str, agrees: Callable[[str], bool]) -> Result:
         """`agrees` answers each question from what is on the screen."""
         (keyboard, terminal), screen = os.openpty(), b""
-        with self.start(who, line, stdin=terminal, stdout=terminal) as process, contextlib.suppress(OSError):
+        with self.start(who, line, self.day, stdin=terminal, stdout=terminal) as process, contextlib.suppress(OSError):
             os.close(terminal)
             while more := os.read(keyboard, 65536):
                 screen += more
                 if screen.endswith(b"[y/N] "):
                     os.write(keyboard, b"y\n" if agrees(screen.decode(errors="replace")) else b"n\n")
         os.close(keyboard)
-        return self.record(who, line, process.returncode, screen)
-
-    def new_key(self, who: str, name: str = "id_ed25519") -> Path:
-        """Returns the file with the public half."""
-        file = ROOT / who / ".ssh" / name
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.unlink(missing_ok=True)
-        self.run(who, f"ssh-keygen -q -t ed25519 -N '' -f {file}")
-        return file.with_suffix(".pub")
+        return self.note(who, line, process.returncode, screen)
 
     def commit(self, who: str) -> None:
         self.attempt(who, "git add -A && git commit -qm work")

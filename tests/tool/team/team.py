@@ -14,16 +14,14 @@ import re
 import shutil
 import socket
 import subprocess
-import tempfile
 import time
 from pathlib import Path
 
-from programs import FAKETIME, need, shifted_clock
+from programs import FAKETIME, need
+from simulation import CAIRN, CHECKOUT, Simulation, work_directory
 from webserver import read_published, serve
 
-CHECKOUT = Path(__file__).resolve().parents[3]
-CAIRN = os.path.abspath(shutil.which(os.environ.get("CAIRN", "")) or CHECKOUT / "target/release/cairn")
-WORK = Path(tempfile.mkdtemp(prefix="team."))
+WORK = work_directory("team")
 WORLD = WORK / "world"
 SITE = WORLD / "site"
 # Without libfaketime, only the first day can be played.
@@ -36,13 +34,6 @@ PACKAGES = {
     "core/docs": "COPY --from=build /built /",
     PALLET: "COPY --from=core/curl . /",
 }
-
-
-@atexit.register
-def clean_up() -> None:
-    for home in WORK.glob("*/.gnupg"):
-        subprocess.run(["gpgconf", "--homedir", home, "--kill", "all"], check=False)
-    shutil.rmtree(WORK)
 
 
 def free_port() -> int:
@@ -89,33 +80,37 @@ def install_programs() -> None:
         (WORK / "bin" / name).chmod(0o755)
 
 
-class Team:
-    """There is one at a time. By default it has just published its first images."""
+class Team(Simulation):
+    """By default it has just published its first images."""
+
+    root = WORLD
 
     def __init__(self, *, founded: bool = True) -> None:
-        saved = first_day() if founded else None
-        self.day, self.people = 0, ["ada", "bob", "eve"]
+        super().__init__(first_day() if founded else None)
+        self.people = ["ada", "bob", "eve"]
         self.typed: dict[str, list[str]] = collections.defaultdict(list)
-        shutil.rmtree(WORLD, ignore_errors=True)
-        if saved:
-            shutil.copytree(saved, WORLD, symlinks=True)
+        if founded:
             self.fingerprint = (WORLD / "fingerprint").read_text()
         for file in WORK.glob("*/touches"):
             file.unlink()
 
+    def home(self, who: str) -> Path:
+        """It is not saved with the world, because gpg's agent lives in it."""
+        (WORK / who / ".gnupg").mkdir(mode=0o700, parents=True, exist_ok=True)
+        return WORK / who
+
+    def directory(self, who: str) -> Path:
+        return WORLD / who
+
+    def store(self, who: str) -> Path:
+        return WORLD / f"{who}.store"
+
+    def variables(self, who: str) -> dict[str, str]:
+        return super().variables(who) | {"PATH": f"{WORK}/bin:{os.environ['PATH']}"}
+
     def run(self, who: str, line: str, status: int | None = 0, *, real_time: bool = False) -> str:
         """Both output streams of a shell line, typed in that person's directory."""
-        (WORK / who / ".gnupg").mkdir(mode=0o700, parents=True, exist_ok=True)
-        (WORLD / who).mkdir(parents=True, exist_ok=True)
-        environment = {"PATH": f"{WORK}/bin:{os.environ['PATH']}", "HOME": str(WORK / who), "EMAIL": "a@example.org"}
-        environment |= {"CAIRN_HOME": str(WORLD / f"{who}.store"), "GIT_AUTHOR_NAME": who, "GIT_COMMITTER_NAME": who}
-        environment |= {"DOCKER_HOST": f"unix://{WORK}/no-docker", "CAIRN_YES": "1"}
-        if not real_time:
-            environment |= shifted_clock(self.day - DAYS_AGO)
-        streams = {"stdin": subprocess.DEVNULL, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
-        ended = subprocess.run(["sh", "-c", line], cwd=WORLD / who, env=environment, text=True, check=False, **streams)
-        assert status in (None, ended.returncode), f"day {self.day}, {who}$ {line}: {ended.returncode}\n{ended.stdout}"
-        return ended.stdout
+        return self.execute(who, line, status, 0 if real_time else self.day - DAYS_AGO).text
 
     def pull(self, who: str) -> None:
         self.run(who, "git pull --quiet --ff-only", real_time=True)
@@ -160,7 +155,7 @@ class Team:
         return int(self.run(who, "touch ~/touches && wc -l <~/touches && rm ~/touches"))
 
     def gpg_key(self, who: str, usage: str = "sign", algorithm: str = "ed25519") -> None:
-        self.run(who, f"gpg --batch --passphrase= --quick-generate-key {who}@example.org {algorithm} {usage} never")
+        super().gpg_key(who, usage, algorithm, self.day - DAYS_AGO)
 
     def clone(self, who: str) -> None:
         self.run(who, "git clone --quiet ../origin .")
@@ -221,7 +216,7 @@ def first_day() -> Path:
     team.gpg_key("bob", "cert")
     primary = re.search("[0-9A-F]{40}", team.run("bob", "gpg --list-keys"))[0]
     team.run("bob", f"gpg --batch --passphrase= --quick-add-key {primary} ed25519 sign never")
-    team.run("eve", "mkdir ~/.ssh && ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519")
+    team.ssh_key("eve")
     team.run("origin", "git init --quiet --bare --template=")
     team.clone("ada")
     for name in PACKAGES:
@@ -237,4 +232,4 @@ def first_day() -> Path:
     team.work()
     team.publish()
     (WORLD / "fingerprint").write_text(re.search(r"sha256:\w+", team.run("ada", "cairn policy show"))[0])
-    return Path(shutil.copytree(WORLD, WORK / "first-day", symlinks=True))
+    return team.save("first-day")
