@@ -119,51 +119,39 @@ impl Key {
 }
 
 /// A person, or a machine.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Person {
     /// The directory's name.
+    #[serde(skip)]
     pub id: String,
     /// For people to read.
     pub name: String,
     /// Whose interests this person may share.
     pub organisation: String,
-    /// What may be signed.
-    pub roles: BTreeSet<Role>,
+    /// What may be signed. Sorted.
+    pub roles: Vec<Role>,
     /// At least one.
+    #[serde(rename = "key")]
     pub keys: Vec<Key>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct File {
-    name: String,
-    organisation: String,
-    roles: Vec<Role>,
-    key: Vec<Key>,
 }
 
 impl Person {
     /// Reads one `person.toml`; `id` is the directory's name.
     pub fn parse(id: &str, text: &str) -> Result<Person, Fault> {
         let named = |why| Fault(format!("{id}: {why}"));
-        let file: File = crate::toml::read(text).map_err(named)?;
-        let person = Person {
-            id: id.to_owned(),
-            name: file.name,
-            organisation: file.organisation,
-            roles: file.roles.iter().copied().collect(),
-            keys: file.key,
-        };
-        person.check(file.roles.len()).map_err(|why| named(why.0))?;
+        let mut person = Person { id: id.to_owned(), ..crate::toml::read(text).map_err(named)? };
+        person.roles.sort();
+        person.check().map_err(|why| named(why.0))?;
         Ok(person)
     }
 
-    fn check(&self, roles: usize) -> Result<(), Fault> {
+    fn check(&self) -> Result<(), Fault> {
         Fault::unless([
             (is_word(&self.id), "the directory's name must be lower-case letters, digits and `-`"),
             (is_word(&self.organisation), "`organisation` must be lower-case letters, digits and `-`"),
             (
-                !self.roles.is_empty() && roles == self.roles.len(),
+                !self.roles.is_empty() && self.roles.is_sorted_by(|a, b| a < b),
                 "`roles` must name at least one role, each once",
             ),
             (!self.is_machine() || self.roles.len() == 1, "a machine has the role `machine` and no other"),
@@ -221,38 +209,33 @@ fn is_fingerprint(key: &Key) -> bool {
     }
 }
 
-/// Everybody, no key held by two.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct People {
-    people: BTreeMap<String, Person>,
-    owners: BTreeMap<String, (String, usize)>,
-}
+/// Everybody, by directory name. No key is held by two.
+#[derive(Debug, Clone)]
+pub struct People(BTreeMap<String, Person>);
 
 impl People {
     /// Checks the set as a whole.
     pub fn new(people: impl IntoIterator<Item = Person>) -> Result<People, Fault> {
-        let mut all = People::default();
+        let (mut all, mut owners) = (BTreeMap::new(), BTreeMap::new());
         for person in people {
-            for (index, key) in person.keys.iter().enumerate() {
-                let owner = (person.id.clone(), index);
-                if let Some((first, _)) = all.owners.insert(key.fingerprint.clone(), owner) {
+            for Key { fingerprint, .. } in &person.keys {
+                if let Some(first) = owners.insert(fingerprint.clone(), person.id.clone()) {
                     // A vote could be counted twice.
                     return Err(Fault(format!(
-                        "key {} is listed for {first} and for {}",
-                        key.fingerprint, person.id
+                        "key {fingerprint} is listed for {first} and for {}",
+                        person.id
                     )));
                 }
             }
-            all.people.insert(person.id.clone(), person);
+            all.insert(person.id.clone(), person);
         }
-        Ok(all)
+        Ok(People(all))
     }
 
     /// Whose key this is.
     pub fn owner(&self, fingerprint: &str) -> Option<(&Person, &Key)> {
-        let (id, index) = self.owners.get(fingerprint)?;
-        let person = self.people.get(id)?;
-        Some((person, person.keys.get(*index)?))
+        self.iter()
+            .find_map(|person| Some((person, person.keys.iter().find(|key| key.fingerprint == fingerprint)?)))
     }
 
     /// Whether somebody owns the key of a signature, and it has not been revoked.
@@ -274,12 +257,12 @@ impl People {
 
     /// By directory name.
     pub fn get(&self, id: &str) -> Option<&Person> {
-        self.people.get(id)
+        self.0.get(id)
     }
 
     /// Sorted by directory name.
     pub fn iter(&self) -> impl Iterator<Item = &Person> {
-        self.people.values()
+        self.0.values()
     }
 
     /// Whether an objection by that person still counts: it needs the role, and a key that covers it.

@@ -40,7 +40,7 @@ use crate::prelude::*;
 use crate::{People, Role};
 
 /// The whole policy.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Policy {
     version: u32,
@@ -57,14 +57,14 @@ pub struct Policy {
 }
 
 /// How `cairn sign` writes votes. Verifiers count both forms whatever it says.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 struct SetRule {
     per_image: Vec<String>,
 }
 
 /// What keys and signatures may be made of. What is not listed is refused.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Algorithms {
     /// `ed25519`, `rsa`, `p256`, `p384`.
@@ -78,7 +78,7 @@ pub struct Algorithms {
 }
 
 /// Ages in days.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct MaximumAge {
     /// Of a signature.
@@ -88,7 +88,7 @@ pub struct MaximumAge {
 }
 
 /// Who signs the whole set.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
+#[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SnapshotRule {
     /// This many maintainers.
@@ -96,7 +96,7 @@ pub struct SnapshotRule {
 }
 
 /// What an image of a group needs.
-#[derive(Debug, Clone, PartialEq, Eq, Deserialize, Serialize)]
+#[derive(Debug, Clone, Deserialize, Serialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Group {
     /// People who proposed the definition.

@@ -106,13 +106,16 @@ impl ReleasedPin<'_> {
             };
             asked.insert(key.clone(), gate);
         }
-        let judged = asked[&key].as_ref().map(|base| {
-            base.on(platform).judge_cross_pin(package, name, *digest, || bases.index(name, *digest))
-        });
-        let why = match judged {
-            Ok(Pin(input)) if input.verdict.status() != Status::Refused => return input,
-            // An expired snapshot or a missing file there could hide a withdrawal.
-            Ok(Pin(input)) => input.verdict.summary(),
+        let why = match &asked[&key] {
+            Ok(base) => {
+                let Pin(input) =
+                    base.on(platform).judge_cross_pin(package, name, *digest, || bases.index(name, *digest));
+                if input.verdict.status() != Status::Refused {
+                    return input;
+                }
+                // An expired snapshot or a missing file there could hide a withdrawal.
+                input.verdict.summary()
+            }
             Err(failure) => failure.line(),
         };
         Pin::new(name, *digest, Verdict::unchecked(&why).into()).0
