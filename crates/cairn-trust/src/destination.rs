@@ -3,10 +3,10 @@
 
 use crate::{
     Bundle, Candidate, Entry, Evidence, Gate, Judge, Key, KnownRoot, Statement, Trust, collect, directory,
-    expiry, freshness,
+    expiry, freshness, inputs,
 };
 use cairn_core::date::DAY;
-use cairn_core::{Digest, Failure, Kind, Name, Platform, Result};
+use cairn_core::{Digest, Failure, Kind, Name, Platform, Result, write_whole};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What a new client makes of a publication if it cannot ask the publishers of pinned images. It serves to compare
@@ -49,7 +49,7 @@ pub fn check_unchanged(published: &Evidence, gate: &Gate) -> Result<()> {
 /// those images. A text is named by its hash, so the destination need not be trusted. Returns whether there were any.
 pub fn restore_definitions(published: &Evidence, gate: &Gate) -> Result<bool> {
     let Ok(judge) = gate.judge() else { return Ok(false) };
-    let released = judge.history().into_iter().flat_map(History::snapshots).flat_map(|one| &one.entries);
+    let released = judge.releases().flat_map(|one| &one.entries);
     let lost = released.map(|entry| entry.definition).filter(|one| !judge.trust.texts.contains_key(one));
     let found = BTreeMap::from_iter(lost.filter_map(|one| Some((one, published.text(&one)?))));
     for (definition, text) in &found {
