@@ -62,16 +62,22 @@ def is_condition(node: Node) -> bool:
     return parent.type == "parenthesized_expression" and is_condition(parent)
 
 
+def refills(statement: Node) -> bool:
+    """Whether it assigns to a variable that has been moved, so that nothing would compile without it."""
+    variable = field(statement.named_children[0], "left")
+    return bool(variable) and f"{text(variable)}.into_iter()" in text(statement.parent)
+
+
 def changes(node: Node) -> Iterator[tuple[str, str, str]]:
     """What each mutant of a node does, and the code before and after the node. `#` stands for its number."""
+    if other := BOUNDARIES.get(operator(node)):
+        # `rewrite` has put a comma in the operator's place, so that each side is computed once.
+        yield other, "(match (&(", f")) {{ (l, r) => crate::switch::choose(#, l {operator(node)} r, l {other} r) }})"
     is_whole = is_logical(node) or node.type in ("let_condition", "block", "parenthesized_expression", "line_comment")
     if not is_whole and is_condition(node):
         for value in "true", "false":
             yield value, "crate::switch::choose(#, ", f", {value})"
-    if other := BOUNDARIES.get(operator(node)):
-        changed = f"{text(field(node, 'left'))} {other} {text(field(node, 'right'))}"
-        yield other, "crate::switch::choose(#, ", f", {changed})"
-    if node.type == "expression_statement" and node.named_children[0].type in EFFECTS:
+    if node.type == "expression_statement" and node.named_children[0].type in EFFECTS and not refills(node):
         yield "left out", "if !crate::switch::is_on(#) { ", " }"
     if node.parent.type == "arguments" and method(node.parent.parent) == "and" and not text(node).startswith("Some"):
         yield "passes", "crate::switch::pass(#, ", ")"
@@ -92,7 +98,8 @@ def mutate(source: bytes, file: str, mutants: list[str]) -> bytes:
             function = text(field(node, "name"))
         code, done = b"", node.start_byte
         for child in node.named_children:
-            code += source[done : child.start_byte] + rewrite(child, function)
+            is_right_side = function and operator(node) in BOUNDARIES and child == field(node, "right")
+            code += (b"), &(" if is_right_side else source[done : child.start_byte]) + rewrite(child, function)
             done = child.end_byte
         code += source[done : node.end_byte]
         for change, before, after in changes(node) if function else ():
