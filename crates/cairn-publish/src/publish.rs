@@ -22,9 +22,9 @@ use cairn_core::report::Report;
 use cairn_core::store::Store;
 use cairn_core::text::redact;
 use cairn_core::tree::{Name, Tree};
+use cairn_trust::destination;
 use cairn_trust::gate::Gate;
 use cairn_trust::verdict::Status;
-use cairn_trust::{destination, inputs};
 use state::State;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -273,9 +273,7 @@ impl Run<'_> {
             verdict: gate.verdict_anywhere(name, digest),
             tags: holdings.tags_of(&digest),
             released: self.released(name, digest),
-            definition: metadata
-                .definition
-                .and_then(|hash| gate.judge().ok()?.trust.evidence.text(&hash)),
+            definition: metadata.definition.and_then(|hash| gate.judge().ok()?.trust.evidence.text(&hash)),
             stored,
             metadata,
             has_page,
@@ -306,9 +304,7 @@ impl Run<'_> {
     fn released(&self, name: &Name, image: Digest) -> Option<(i64, i64)> {
         let mut snapshots = self.request.gate.judge().ok()?.releases();
         snapshots
-            .find(|snapshot| {
-                snapshot.entries.iter().any(|entry| entry.image == image && entry.name == *name)
-            })
+            .find(|snapshot| snapshot.entries.iter().any(|entry| entry.image == image && entry.name == *name))
             .map(|snapshot| (snapshot.number, snapshot.created))
     }
 

@@ -18,7 +18,7 @@ use cairn_sign::snapshot;
 use cairn_trust::near_miss;
 use cairn_trust::statement::Snapshot;
 use cairn_trust::subject::{self, Subject};
-use cairn_workspace::trust::now;
+use cairn_workspace::trust::{now, review};
 use cairn_workspace::{Workspace, names};
 use serde_json::json;
 use std::io::IsTerminal;
