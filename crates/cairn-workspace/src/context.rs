@@ -3,9 +3,8 @@
 use crate::Workspace;
 use cairn_app::context::{self, Outputs};
 use cairn_app::{capabilities, load, private};
-use cairn_core::digest::Digest;
-use cairn_core::failure::Result;
-use cairn_core::tree::{FileKind, Name, Package};
+use cairn_core::tree::FileKind;
+use cairn_core::{Digest, Name, Package, Result};
 use cairn_fetch::git::Git;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
