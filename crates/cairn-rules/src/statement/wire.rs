@@ -26,7 +26,7 @@ enum Kind {
     Withdrawal(Withdrawal),
     Reinstatement(Reinstatement),
     Snapshot(Snapshot),
-    Root { version: i64, expires: i64, threshold: i64, people: Vec<RootSigner>, files: Vec<File> },
+    Root { version: i64, expires: i64, threshold: usize, people: Vec<RootSigner>, files: Vec<File> },
     Set { statements: Vec<Statement> },
 }
 
@@ -98,7 +98,7 @@ impl From<Statement> for Document {
             Statement::Root(Root { version, expires, threshold, people, files }) => Kind::Root {
                 version,
                 expires,
-                threshold: threshold as i64,
+                threshold,
                 people: people.into_iter().map(|(person, keys)| RootSigner { person, keys }).collect(),
                 files: files.into_iter().map(|(path, sha256)| File { path, sha256 }).collect(),
             },
@@ -140,8 +140,7 @@ impl TryFrom<Document> for Statement {
             Some(Kind::Root { version, expires, threshold, people, files }) => Statement::Root(Root {
                 version,
                 expires,
-                // The check of the statement then says what a threshold must be.
-                threshold: threshold.try_into().unwrap_or(0),
+                threshold,
                 people: people.into_iter().map(|one| (one.person, one.keys)).collect(),
                 files: files.into_iter().map(|file| (file.path, file.sha256)).collect(),
             }),

@@ -238,7 +238,7 @@ def document(name, expected, signers=("ada", "bob"), **changes):
 
 
 document("a threshold of 0", "must be between 1", threshold=0)
-document("a threshold of -1", "must be", threshold=-1)
+document("a threshold of -1", "`-1`", threshold=-1)
 document("a threshold above the people", "must be between 1", threshold=4)
 document("a threshold of 1 is what it says", None, signers=("ada",), threshold=1)
 document("a person twice", "", people=lambda: roots("ada", "ada", "bob"))
