@@ -75,7 +75,7 @@ def changes(node: Node) -> Iterator[tuple[str, str, str]]:
         yield other, "(match (&(", f")) {{ (l, r) => crate::switch::choose(#, l {operator(node)} r, l {other} r) }})"
     is_whole = is_logical(node) or node.type in ("let_condition", "block", "parenthesized_expression", "line_comment")
     if not is_whole and is_condition(node):
-        for value in "true", "false":
+        for value in sorted({"true", "false"} - {text(node)}, reverse=True):
             yield value, "crate::switch::choose(#, ", f", {value})"
     if node.type == "expression_statement" and node.named_children[0].type in EFFECTS and not refills(node):
         yield "left out", "if !crate::switch::is_on(#) { ", " }"

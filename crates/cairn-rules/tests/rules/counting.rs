@@ -118,3 +118,13 @@ fn of_two_images_that_enough_roots_settled_for_the_lower_is_named() {
     }
     assert_verdict(&team.verdict(&a), Status::Disputed, &hash("ada").min(hash("bob")).to_string());
 }
+
+#[test]
+fn podman_gets_no_vote_by_an_ssh_key() {
+    let (mut team, a) = (Team::new(), entry("core/a", "a", "1"));
+    let mut everybody = Vec::from_iter(people().iter().cloned());
+    everybody[0].keys[0].kind = KeyKind::Ssh;
+    team.ledger.people = People::new(everybody).expect("own keys");
+    team.release(1, &[&a]);
+    assert_eq!(team.verdict(&a).vote_keys, [fingerprint("bob")]);
+}

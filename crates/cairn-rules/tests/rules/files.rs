@@ -192,3 +192,12 @@ fn a_root_needs_its_people_its_time_and_the_next_number() {
     );
     assert!(version(2).renews(&root) && !with("ada", "ada").renews(&root));
 }
+
+#[test]
+fn root_signers_who_are_linked_by_shared_secrets_are_one() {
+    let mut root = Team::new().ledger.root;
+    root.people.get_mut("ada").expect("a root signer").push("spare".into());
+    let keys =
+        [(fingerprint("ada"), 1), ("spare".into(), 2), (fingerprint("bob"), 1), (fingerprint("eve"), 2)];
+    assert_eq!(roots::signers(&root, &keys.map(|(key, secret)| (key, vec![secret])).into()), 1);
+}

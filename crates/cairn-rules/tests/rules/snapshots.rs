@@ -87,3 +87,19 @@ fn a_signer_is_a_maintainer_who_signed_a_snapshot_of_that_number() {
         |id, number| freshness::signer(&ledger, &signed(id, first.clone()), number, NOW).map(str::to_owned);
     assert_eq!([signer("ada", 1), signer("ada", 2), signer("kim", 1)], [Some("ada".to_owned()), None, None]);
 }
+
+#[test]
+fn a_pending_snapshot_counts_only_within_reach_of_the_last_release() {
+    for (number, status) in [(101, Withdrawn), (102, Trusted)] {
+        let (mut team, a) = released();
+        team.sign(&["ada"], withdrawing(number, &a));
+        assert_eq!(team.verdict(&a).status(), status);
+    }
+}
+
+#[test]
+fn a_recorded_release_stands_in_only_while_no_snapshot_is_in_force() {
+    let (mut team, a) = released();
+    team.ledger.past = Past([past::released(team.sign(&[], withdrawing(1, &a)))].into());
+    assert_eq!(team.verdict(&a).status(), Trusted);
+}

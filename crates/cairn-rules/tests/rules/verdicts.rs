@@ -277,3 +277,78 @@ fn a_vote_with_twins_that_are_not_trusted_is_void_but_stops_nothing() {
         assert_eq!((verdict.status(), verdict.tally.votes.len()), (status, honest.len()));
     }
 }
+
+#[test]
+fn a_gap_below_an_earlier_definition_could_hide_an_objection_but_a_refusal_could_not() {
+    let edited = entry("core/top", "edited", "top 1");
+    let (mut team, base, top) = released();
+    team.ledger.texts.remove(&base.definition);
+    assert_eq!(by_digest(&team.tree(&[&edited]), &top).status(), Refused);
+    team.builds(&top, &[&entry("core/unknown", "", "")]);
+    assert_eq!(by_digest(&team.tree(&[&edited]), &top).status(), Unvouched);
+}
+
+#[test]
+fn a_recorded_image_is_judged_as_the_current_one() {
+    let (team, base, _) = released();
+    let (mut case, broken) = (team.case(&[&base]), entry("core/broken", "", "broken"));
+    case.packages[0].recorded.insert(broken.name.clone(), broken.image);
+    let all = Verdicts::of(case);
+    assert_eq!(by_digest(&all, &base).status(), Trusted);
+    assert_verdict(&by_digest(&all, &broken), Refused, "its definition cannot be read");
+}
+
+#[test]
+fn images_that_name_each_other_are_refused() {
+    let (mut team, base, top) = released();
+    team.builds(&base, &[&top]);
+    assert_eq!(by_name(&team.site(), &top).status(), Refused);
+    team.release(2, &[]);
+    assert_eq!(by_digest(&team.site(), &top).status(), Refused);
+}
+
+#[test]
+fn only_the_image_of_the_last_release_is_spared_and_only_an_objection_to_an_input() {
+    let (tool, edited) = (entry("core/tool", "tool", "tool"), entry("core/top", "edited", "top 1"));
+    for last in [edited.clone(), entry("core/top", "next", "top 2")] {
+        let (mut team, base, top) = released();
+        team.builds(&edited, &[&tool]);
+        team.release(2, &[&base, &tool, &last]);
+        team.withdraw(&tool);
+        assert_eq!(by_digest(&team.tree(&[&base, &tool, &edited]), &top).status(), Withdrawn);
+    }
+    let (mut team, base, top) = released();
+    team.dispute(&edited);
+    assert_eq!(by_digest(&team.tree(&[&base, &edited]), &top).status(), Disputed);
+}
+
+#[test]
+fn a_dispute_below_any_released_definition_of_an_older_image_counts() {
+    let (mut team, base, top) = released();
+    let (tool, edited) = (entry("core/tool", "tool", "tool"), entry("core/top", "edited", "top 1"));
+    team.builds(&edited, &[&tool]);
+    team.release(2, &[&base, &tool, &edited]);
+    team.release(3, &[&base]);
+    team.dispute(&tool);
+    assert_eq!(by_digest(&team.site(), &top).status(), Disputed);
+}
+
+#[test]
+fn a_withdrawn_image_is_called_neither_replaced_nor_a_rollback() {
+    let (mut team, base, _) = released();
+    team.release(2, &[&entry("core/base", "next", "base 2")]);
+    team.withdraw(&base);
+    assert_eq!(by_digest(&team.site(), &base).reasons, ["withdrawn: a leak"]);
+    assert!(!by_name(&team.tree(&[&base]), &base).summary().contains("rollback"));
+}
+
+#[test]
+fn a_current_image_rests_on_the_current_definition_of_its_input() {
+    let (mut team, _, top) = released();
+    let edited = entry("core/base", "edited", "base 1");
+    team.vote("ada", &edited);
+    let all = team.tree(&[&edited, &top]);
+    assert_eq!(by_name(&all, &top).status(), Unvouched);
+    let versions = &all.versions[&(AMD64, edited.name, edited.image)];
+    assert_eq!(versions.get(&(edited.version, edited.definition)), Some(&None));
+}
