@@ -64,6 +64,7 @@ int system_call(int n, int a, int b, int c, int d, int e, int f) {
     if (n == 7) return do_wait(a, b, c, 0);                             /* waitpid */
     if (n == 114) return do_wait(a, b, c, d);
     if (n == 243) return do_set_thread_area(a);
+    if (n == 123) return do_modify_ldt(a, b);
     if (n == 20 || n == 224 || n == 258) return self->id;               /* getpid, gettid, set_tid_address */
     if (n == 64) return self->parent ? self->parent->id : 1;            /* getppid */
     if (n == 199 || n == 201) return self->user;                        /* getuid32, geteuid32 */

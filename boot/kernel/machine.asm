@@ -9,6 +9,7 @@ KERNEL_DATA = 0x10
 USER_DATA = 0x23
 TASK = 0x28
 THREAD = 0x33
+LOCAL_TABLE = 0x38
 KERNEL_STACK = 0x3000           # a variable: the kernel's esp while a program runs
 KERNEL_ENTRY = 0x08048094       # of every program that scc compiles
 
@@ -29,6 +30,8 @@ start:      .byte 0x0f, 0x01, 0x11          # lgdt [ecx]
             .byte 0x8e, 0xd0                # mov ss, eax
             mov eax, TASK
             .byte 0x0f, 0x00, 0xd8          # ltr ax
+            mov eax, LOCAL_TABLE
+            .byte 0x0f, 0x00, 0xd0          # lldt ax
             pop eax; push KERNEL_CODE; push eax
             .byte 0xcb                      # retf
 

@@ -23,10 +23,13 @@ struct frame {
 };
 enum { SYSTEM_CALL = 0, PAGE_FAULT = -1 };
 
-enum { KERNEL_CODE = 0x08, KERNEL_DATA = 0x10, USER_CODE = 0x1b, USER_DATA = 0x23, TASK = 0x28, THREAD = 0x33 };
+enum {
+    KERNEL_CODE = 0x08, KERNEL_DATA = 0x10, USER_CODE = 0x1b, USER_DATA = 0x23, TASK = 0x28, THREAD = 0x33,
+    LOCAL_TABLE = 0x38
+};
 
 int routines;                           /* where machine.asm's code is */
-int segments[14], gates[2 * 0x81], task[26];
+int segments[16], gates[2 * 0x81], task[26];
 int segments_at[2], gates_at[2];
 
 /* Small C has no pointers to functions, and one way out: sys(a, b, c, d) loads four registers and executes `int 0x80`.
@@ -79,7 +82,8 @@ void halt(char *why, int number) {
 
 /* ---- Segments and gates: Intel's manual, volume 3, chapters 3 and 6 ---- */
 
-enum { FLAT = 0xcf0000, RING_3 = 0x6000, CODE = 0x9b00, DATA = 0x9300, TASK_STATE = 0x8900, GATE = 0x8e00 };
+enum { FLAT = 0xcf0000, RING_3 = 0x6000 };
+enum { CODE = 0x9b00, DATA = 0x9300, TABLE = 0x8200, TASK_STATE = 0x8900, GATE = 0x8e00 };
 
 void set_segment(int selector, int base, int limit, int kind) {
     segments[selector / 8 * 2] = base << 16 | limit;
@@ -105,6 +109,7 @@ void start_processor(int *directory) {
     set_segment(USER_CODE, 0, 0xffff, FLAT | CODE | RING_3);
     set_segment(USER_DATA, 0, 0xffff, FLAT | DATA | RING_3);
     set_segment(TASK, USER_END + (int) task, 103, TASK_STATE);
+    set_segment(LOCAL_TABLE, USER_END + (int) segments + THREAD / 8 * 8, 7, TABLE);    /* see do_modify_ldt */
     task[2] = KERNEL_DATA;              /* the stack segment for traps */
     task[25] = 104 << 16;               /* no port is open to programs */
     for (i = 10; i < 14; i++) set_gate(i, ON_OTHER, GATE);      /* a missing gate leads to one of these too */
@@ -113,7 +118,7 @@ void start_processor(int *directory) {
     set_gate(14, ON_PAGE, GATE);
     set_gate(16, ON_ARITHMETIC, GATE);
     set_gate(0x80, ON_CALL, GATE | RING_3);
-    sys(routines + START, directory, locate(segments_at, segments, 14 * 4), locate(gates_at, gates, 0x81 * 8));
+    sys(routines + START, directory, locate(segments_at, segments, 16 * 4), locate(gates_at, gates, 0x81 * 8));
 }
 
 /* Runs a program until its next trap. */

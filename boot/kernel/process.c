@@ -1,6 +1,6 @@
 /* process.c: how processes begin and end. */
 
-enum { FORK_TIME = 10, WNOHANG = 1, WUNTRACED = 2, RUSAGE_SIZE = 72, CLONE_LIKE_VFORK = 0x4100 };
+enum { FORK_TIME = 10, WNOHANG = 1, WUNTRACED = 2, RUSAGE_SIZE = 72, CLONE_LIKE_VFORK = 0x4100, WRITE_LDT = 1 };
 
 int process_count;
 int forked;                             /* tells the scheduler to let the new process run */
@@ -22,12 +22,23 @@ void unload_process() {
 }
 
 /* musl keeps errno and the like in a segment of its own. Programs have one thread, so there is one such segment. */
-int do_set_thread_area(int description) {
-    if (get_word(description) != -1 && get_word(description) != THREAD / 8) unsupported();
-    put_word(description, THREAD / 8);
+int move_thread(int description) {
     self->thread_base = get_word(description + 4);
     unload_process();
     return 0;
+}
+
+int do_set_thread_area(int description) {
+    if (get_word(description) != -1 && get_word(description) != THREAD / 8) return EINVAL;
+    put_word(description, THREAD / 8);
+    return move_thread(description);
+}
+
+/* tcc misassembles the number that musl passes above, and musl falls back to entry 0 of the local table. That table
+ * lies within the global one, so its only entry is the same segment. */
+int do_modify_ldt(int command, int description) {
+    if (command != WRITE_LDT || get_word(description)) unsupported();
+    return move_thread(description);
 }
 
 /* If `lending`, this is vfork: the child uses the caller's memory, and the caller waits until it is given back. */

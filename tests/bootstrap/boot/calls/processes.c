@@ -9,6 +9,15 @@ void set_thread_word(int *word) {
     __asm__("mov %%ax, %%gs" : : "a"(selector));
 }
 
+/* As musl does when tcc has compiled it. */
+void set_local_word(int *word) {
+    int description[] = {0xff000000, (int) word, 0xfffff, 0x51};
+    TRY(SET_THREAD_AREA, description);
+    description[0] = 0;
+    TRY(MODIFY_LDT, 1, description, 16);
+    __asm__("mov %%ax, %%gs" : : "a"(7));
+}
+
 void processes(void) {
     int id = SYS(GETPID), child, status, mine = 11, theirs = 22;
     SHOW(SYS(GETTID) == id); SHOW(SYS(SET_TID_ADDRESS, 0) == id);
@@ -24,6 +33,7 @@ void processes(void) {
     SHOW(try_clone() > 0); SHOW(shared); SHOW(reap());
     set_thread_word(&mine); set_float_control(0x27f);
     CHILD(SHOW(thread_word()); SHOW(float_control()); set_thread_word(&theirs); set_float_control(0x7f); SHOW(thread_word()));
+    CHILD(set_local_word(&theirs); SHOW(thread_word()); CHILD(SHOW(thread_word())); SHOW(thread_word()));
     SHOW(thread_word()); SHOW(float_control());
     CHILD(SHOW(id / (id - id))); CHILD(__asm__(".byte 0x0f, 0x0b")); CHILD(__asm__("hlt")); CHILD(__asm__("int $0x21"));
 }
