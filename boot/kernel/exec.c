@@ -69,7 +69,7 @@ int refuse_elf(struct elf *elf) {
         struct segment *segment = segment_of(elf, i);
         if (segment->type == PT_INTERP) return ENOENT;          /* stages 0 and 1 have no dynamic loader */
         if (segment->type != PT_LOAD || !segment->size) continue;
-        if (segment->address < LOWEST || segment->size > STACK_BOTTOM - segment->address) return ENOEXEC;
+        if (segment->address < STACK_TOP || segment->size > NARROW_END - segment->address) return ENOEXEC;
         if (segment->file_size < 0 || segment->file_size > segment->size) return ENOEXEC;
         if (segment->offset < 0 || segment->offset >= LARGEST_FILE) return ENOEXEC;
         if (segment->file_size && segment->offset - segment->address & IN_PAGE) return ENOEXEC;
@@ -103,7 +103,7 @@ void add_pair(int key, int value) {
 /* Adds the addresses that `count` strings will have, from the one at `at`. Returns where the next string is. */
 int add_vector(int at, int count) {
     for (; count; count--) {
-        add_word(USER_END - strings_end + at);
+        add_word(STACK_TOP - strings_end + at);
         at += length(strings + at) + 1;
     }
     add_word(0);
@@ -112,7 +112,7 @@ int add_vector(int at, int count) {
 
 /* Writes argc, argv, the environment and the auxiliary vector, with the strings above them. Returns their address. */
 int build_stack(int headers, int header_count) {
-    int text = USER_END - (strings_end - strings_start);
+    int text = STACK_TOP - (strings_end - strings_start);
     word_count = 0;
     add_word(argument_count);
     add_vector(add_vector(strings_start, argument_count), variable_count);

@@ -1,12 +1,16 @@
 /* machine.c: the processor and the serial port.
  *
- * A program has the lowest GiB of addresses, and physical memory is mapped above it. The kernel's segments begin at
- * that second GiB. So a pointer in the kernel is a physical address, as it was under the monitor, and the kernel can
- * stay where scc puts every program. Addresses from 2 GiB are negative ints, and are never compared by size.
+ * The kernel's segments begin at 3 GiB and wrap around, and physical memory is mapped to match. So a pointer in the
+ * kernel is a physical address, as it was under the monitor, and the kernel can stay where scc puts every program.
+ *
+ *     addresses    0 to 1 GiB     1 to 3 GiB                                    3 to 4 GiB
+ *     hold         the program    memory from 2 GiB, or a wide program's heap   the first GiB of memory
+ *
+ * The second GiB of memory has no address, and is not used. Addresses from 2 GiB are negative ints.
  *
  * Interrupts are never turned on and no clock is read, so nothing from outside can change a run. */
 
-enum { PAGE = 4096, IN_PAGE = PAGE - 1, PAGE_OF = ~IN_PAGE, USER_END = 0x40000000, MOST_PAGES = 0xc0000 };
+enum { PAGE = 4096, IN_PAGE = PAGE - 1, PAGE_OF = ~IN_PAGE, GIB = 1 << 30, KERNEL_BASE = 0xc0000000, MOST_PAGES = 1 << 20 };
 
 /* The routines of machine.asm. */
 enum {
@@ -43,8 +47,9 @@ void link_routines(char *program) {
 
 void copy(char *to, char *from, int n) { sys(routines + COPY, to, from, n); }
 void zero(char *to, int n) { sys(routines + ZERO, to, n, 0); }
-int length(char *text) { return sys(routines + LENGTH, text, USER_END, 0); }
+int length(char *text) { return sys(routines + LENGTH, text, GIB, 0); }
 int least(int a, int b) { return a < b ? a : b; }
+int is_below(int a, int b) { return (a ^ 0x80000000) < (b ^ 0x80000000); }     /* without sign */
 
 int same_bytes(char *a, char *b, int n) {
     while (n--)
@@ -98,18 +103,18 @@ void set_gate(int number, int routine, int kind) {
 /* The operand of lgdt or lidt: two bytes of limit, then four of address. */
 char *locate(int *operand, int table, int size) {
     operand[0] = size - 1 << 16;
-    operand[1] = USER_END + table;
+    operand[1] = KERNEL_BASE + table;
     return (char *) operand + 2;
 }
 
 void start_processor(int *directory) {
     int i;
-    set_segment(KERNEL_CODE, USER_END, 0xffff, FLAT | CODE);
-    set_segment(KERNEL_DATA, USER_END, 0xffff, FLAT | DATA);
+    set_segment(KERNEL_CODE, KERNEL_BASE, 0xffff, FLAT | CODE);
+    set_segment(KERNEL_DATA, KERNEL_BASE, 0xffff, FLAT | DATA);
     set_segment(USER_CODE, 0, 0xffff, FLAT | CODE | RING_3);
     set_segment(USER_DATA, 0, 0xffff, FLAT | DATA | RING_3);
-    set_segment(TASK, USER_END + (int) task, 103, TASK_STATE);
-    set_segment(LOCAL_TABLE, USER_END + (int) segments + THREAD / 8 * 8, 7, TABLE);    /* see do_modify_ldt */
+    set_segment(TASK, KERNEL_BASE + (int) task, 103, TASK_STATE);
+    set_segment(LOCAL_TABLE, KERNEL_BASE + (int) segments + THREAD / 8 * 8, 7, TABLE);    /* see do_modify_ldt */
     task[2] = KERNEL_DATA;              /* the stack segment for traps */
     task[25] = 104 << 16;               /* no port is open to programs */
     for (i = 10; i < 14; i++) set_gate(i, ON_OTHER, GATE);      /* a missing gate leads to one of these too */

@@ -5,12 +5,15 @@
  *     00000000  the monitor, its list of files, and the files that it made, among them machine.asm's code
  *     01000000  free
  *     07f00000  the kernel's stack, then its code, strings and variables
- *     11000000  the disk, which is freed once its files are copied; free from its end */
+ *     11000000  the disk, which is freed once its files are copied; free from its end
+ *     40000000  not used
+ *     80000000  free */
 
 struct monitor { int memory_end, disk_end; struct listed *files_end; };
 struct listed { int mode, size; char *path, *bytes; };
 
-enum { MONITOR = 0x2000, LISTED = 0x100000, FREE_START = 0x1000000, FREE_END = 0x7f00000, DISK = 0x11000000 };
+enum { MONITOR = 0x2000, LISTED = 0x100000, DISK = 0x11000000 };
+enum { FREE_START = 0x1000000, FREE_END = 0x7f00000, SECOND_PART = 0x80000000 };
 
 /* The routines are needed for everything else, so this cannot use them. */
 char *machine_program(struct monitor *monitor) {
@@ -58,8 +61,10 @@ int main(int argc, char **argv) {
     struct listed *file;
     if (argc == 0) halt("the kernel failed at address", ((struct frame *) argv)->eip);      /* see machine.asm */
     link_routines(machine_program(monitor));
-    int pages = least(page_number(monitor->memory_end), MOST_PAGES);
-    add_pages(monitor->disk_end, pages << 12);
+    int pages = page_number(monitor->memory_end);
+    if (is_below(GIB, monitor->disk_end)) halt("the disk is too large; MiB:", page_number(monitor->disk_end - DISK) / 256);
+    if (is_below(SECOND_PART, pages << 12)) add_pages(SECOND_PART, pages << 12);
+    add_pages(monitor->disk_end, least(pages, GIB / PAGE) << 12);
     add_pages(FREE_START, FREE_END);
     start_paging(pages);
     here = new_place();

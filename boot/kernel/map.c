@@ -9,7 +9,7 @@ int rights(int protection) {
 }
 
 int is_range(int address, int size) {
-    return !(address & IN_PAGE) && address >= LOWEST && size > 0 && size <= USER_END - address;
+    return !(address & IN_PAGE) && address >= LOWEST && size > 0 && size <= NARROW_END - address;
 }
 
 /* Whether every page of a range is reserved, or every page is free. */
@@ -37,13 +37,13 @@ void map_file(struct space *space, int address, int size, int entry, struct node
 int find_room(int size) {
     struct space *space = self->space;
     int address = space->search_from, found = 0;
-    while (found < size && address > whole_pages(space->heap_end)) {
+    while (found < size && is_below(whole_pages(space->heap_end), address)) {
         address -= PAGE;
         found = get_entry(space, address) ? 0 : found + PAGE;
     }
     if (found == size) return space->search_from = address;
-    if (space->search_from == STACK_BOTTOM) return ENOMEM;
-    space->search_from = STACK_BOTTOM;
+    if (space->search_from == NARROW_END) return ENOMEM;
+    space->search_from = NARROW_END;
     return find_room(size);
 }
 
@@ -52,7 +52,7 @@ int do_mmap(int address, int size, int protection, int flags, int descriptor, in
     int entry = rights(protection) | (flags & MAP_SHARED ? SHARED : 0);
     if (!size) return EINVAL;
     size = whole_pages(size);
-    if (size <= 0 || size >= USER_END) return ENOMEM;
+    if (size <= 0 || size >= NARROW_END) return ENOMEM;
     if (!(flags & MAP_ANONYMOUS)) {
         if (!file) return EBADF;
         if (!can_read(file) || entry & SHARED && entry & MAY_WRITE && !can_write(file)) return EACCES;
@@ -72,7 +72,7 @@ int do_munmap(int address, int size) {
     size = whole_pages(size);
     if (!is_range(address, size)) return EINVAL;
     set_range(self->space, address, size, 0);
-    if (address + size > self->space->search_from) self->space->search_from = least(address + size, STACK_BOTTOM);
+    if (address + size > self->space->search_from) self->space->search_from = least(address + size, NARROW_END);
     return 0;
 }
 
@@ -121,7 +121,9 @@ int do_madvise(int address, int size, int advice) {
 int do_brk(int end) {
     struct space *space = self->space;
     int old = whole_pages(space->heap_end), new = whole_pages(end);
-    if (end < space->heap_start || end > STACK_BOTTOM || !all_are(old, new - old, 0)) return space->heap_end;
+    if (is_below(end, space->heap_start) || is_below(KERNEL_BASE, end)) return space->heap_end;
+    if (is_below(old, new) != (new - old > 0)) unsupported();   /* a step of 2 GiB or more */
+    if (!all_are(old, new - old, 0)) return space->heap_end;
     set_range(space, old, new - old, ORDINARY);
     set_range(space, new, old - new, 0);
     return space->heap_end = end;

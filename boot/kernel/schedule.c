@@ -40,7 +40,8 @@ void run_process() {
         }
         if (loaded != self->space) load_space(self->space);
         if (on_processor != self) load_process();
-        enter(frame);
+        if (self->space->tables_end > NARROW_TABLES) enter_wide(self->space, frame);
+        else enter(frame);
         progress = 1;
         if (frame->cause == SYSTEM_CALL) self->calling = 1;
         else if (frame->cause != PAGE_FAULT) force(frame->cause);

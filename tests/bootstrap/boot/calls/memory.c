@@ -2,11 +2,22 @@ enum { NONE, READABLE, BOTH = 3, SHARED = 1, PRIVATE, FIXED = 16, ANONYMOUS = 34
 
 int deep(int n) { char room[4000]; room[0] = n; return n ? deep(n - 1) + room[0] : 0; }
 
+/* As stage 0's tcc needs it for musl. */
+void wide_heap(void) {
+    char *p = SYS(BRK, 0);
+    int i;
+    for (i = 0; i < 11; i++) { SHOW(SYS(BRK, p + (1 << 28)) - (int) p); p += 1 << 28; p[-1] = i; }
+    SHOW(p[-1] + p[-1 - (5 << 28)] + p[-2]); SYS(GETCWD, p - 99, 99); show_text("far", p - 99);
+    CHILD(SHOW(++p[-1])); SHOW(p[-1]); CHILD(p[PAGE] = 1);
+    SHOW(SYS(BRK, -PAGE) - (int) p); SHOW(SYS(BRK, p - 2 * PAGE) - (int) p); CHILD(p[-1] = 1);
+}
+
 void memory(void) {
     char *p = SYS(BRK, 0), *q;
     SHOW(SYS(BRK, p + 3 * PAGE) - (int) p); p[2 * PAGE] = 1; SHOW(SYS(BRK, PAGE) - (int) p); SHOW(SYS(BRK, p) - (int) p);
     CHILD(p[2 * PAGE] = 1);
     SYS(BRK, p + 3 * PAGE); SHOW(p[2 * PAGE]);
+    CHILD(wide_heap());
 
     TRY(MMAP, 0, 0, BOTH, ANONYMOUS, -1, 0); TRY(MMAP, 0, -PAGE, BOTH, ANONYMOUS, -1, 0); TRY(MMAP, 0, PAGE, BOTH, PRIVATE, 9, 0);
     p = SYS(MMAP, 0, 4 * PAGE, BOTH, ANONYMOUS, -1, 0); SHOW(p[0]); p[0] = 1; p[PAGE] = 2; p[2 * PAGE] = 3;
@@ -30,5 +41,6 @@ void memory(void) {
     SYS(CLOSE, 3); SYS(CLOSE, 4); SYS(UNLINK, "mapped"); SHOW(q[0]);
     SYS(OPEN, "/dev/zero", RDWR); SHOW(++*(char *) SYS(MMAP, 0, PAGE, BOTH, PRIVATE, 3, 0)); SYS(CLOSE, 3);
 
-    SHOW(deep(1000)); CHILD(*(int *) 0 = 1); CHILD(*(char *) deep = 1); CHILD(SHOW(*(int *) 0x48048000));
+    SHOW(deep(1000)); CHILD(*(int *) 0 = 1); CHILD(*(char *) deep = 1); CHILD(SHOW(*(int *) 0xc8048000));
+    TRY(WRITE, 1, 0xc8048000, 1);
 }
