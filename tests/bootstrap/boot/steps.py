@@ -20,7 +20,11 @@ import support
 
 STAGE1 = support.REPOSITORY / "packages/bootstrap/stage1"
 LINES = (STAGE1 / "Containerfile").read_text().splitlines()
-PROOFS = {found[1]: i for i, line in enumerate(LINES) if (found := re.match(r"RUN sh files/prove\.sh (\w+) ", line))}
+PROOF = re.compile(r"RUN sh files/prove\.sh (\w+) ")
+# A step that has several proofs ends with the last of them.
+PROOFS = {found[1]: i for i, line in enumerate(LINES) if (found := PROOF.match(line)) and not PROOF.match(LINES[i + 1])}
+# gcc 10's sources are not used after its proof, and would make the disk larger than the kernel accepts.
+SAVE = "tar -C / -cf /{}.tar --exclude='build/gcc10/[a-z]*' bin build lib opt tmp usr"
 SMALLEST_IMAGE = ["FROM scratch AS package", "COPY Containerfile /"]
 
 
@@ -34,7 +38,7 @@ def tree_with(lines: list[str]) -> support.Tree:
 def snapshots(folder: pathlib.Path) -> int:
     lines = LINES.copy()
     for name, i in PROOFS.items():
-        lines[i] += f"\nUSER 0:0\nRUN tar -C / -cf /{name}.tar bin build lib opt tmp usr\nUSER 1000:1000"
+        lines[i] += f"\nUSER 0:0\nRUN {SAVE.format(name)}\nUSER 1000:1000"
     tree = tree_with(lines)
     tree.write_disk()
     folder.mkdir()
