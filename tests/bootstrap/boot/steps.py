@@ -7,8 +7,8 @@
 A proof covers what its step installed, and not the rest of a snapshot. So this tests the kernel, but unlike an unbroken
 run it trusts the Linux that made the snapshot.
 
-No snapshot after gcc3b has been tried. A snapshot forgets which files were hard links (see boot/walker/links.c), so the
-last step may give another digest than an unbroken run.
+Only the step after binutils1 has passed in this way. A snapshot forgets which files were hard links (see
+boot/walker/links.c), so the last step may give another digest than an unbroken run.
 """
 
 import os
