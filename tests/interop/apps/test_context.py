@@ -80,6 +80,10 @@ class Context(ApplicationTest):
         self.write(".dockerignore", ".git\nnotes")
         self.assertNotIn("does not track", self.cairn("build", "--update", "."))
 
+    def test_a_build_is_reported_once(self) -> None:
+        said = self.cairn("build", "--json", ".")
+        self.assertEqual((said.count('"package-finished"'), said.count('"cached":true')), (1, 0))
+
     def test_a_development_servers_socket_is_left_out(self) -> None:
         self.call("python3", "-c", "import socket; socket.socket(socket.AF_UNIX).bind('socket')")
         self.assertEqual(os.listdir(self.files() / "app"), ["Dockerfile"])

@@ -6,10 +6,12 @@ use crate::output::{Output, print_json};
 use cairn_app::output::{Destination, Format, date_directory, new_paths, write_archive, write_directory};
 use cairn_app::{date, unused};
 use cairn_build::contents::Contents;
+use cairn_build::progress::Silent;
 use cairn_build::record::BuildRecord;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::layout;
 use cairn_workspace::Workspace;
+use std::sync::Arc;
 
 /// `may_redate` lets it record a new date and begin again.
 pub fn build(workspace: &Workspace, args: &Build, output: Output, may_redate: bool) -> Result<()> {
@@ -47,7 +49,9 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output, may_redate: bo
     if args.update {
         workspace.warn_of_untracked_files();
     }
+    // The image is there, so this only compares or records it, which is no second build to report.
     (engine.options.no_cache, engine.options.rebuild) = (false, false);
+    engine.progress = Arc::new(Silent);
     engine.build(targets)?;
     for to in &destinations {
         write(workspace, &built.record, &args.outputs.tag, to)?;
