@@ -62,8 +62,8 @@ class Reference(ApplicationTest):
 
     def test_every_package_script_and_variable_that_is_named_exists(self) -> None:
         code = run("git", "-C", CHECKOUT, "grep", "-hoE", "CAIRN_[A-Z0-9_]+", "--", ":!*.md").stdout.split()
-        # The changelog names what is gone, and the page for auditors writes modules like packages.
-        for page in (page for page in PAGES if page.name not in ("CHANGELOG.md", "audit.md")):
+        # The changelog names what is gone, a draft what is to come, and the page for auditors writes modules like packages.
+        for page in (page for page in PAGES if page.name not in ("CHANGELOG.md", "audit.md") and page.parent.name != "drafts"):
             text = page.read_text()
             packages = set(re.findall(r"(?:`|localhost/)((?:bootstrap|core|pallet|user)/[a-z][\w.-]*\w)\b(?!/)", text)) - {"user/hello"}
             paths = [*(f"packages/{name}" for name in packages), *re.findall(r"(?:`|    )((?:ci|examples|plain|tests|tools)/[\w./-]+)", text)]

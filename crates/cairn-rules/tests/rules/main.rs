@@ -1,4 +1,4 @@
-//! The rules at their edges, on ledgers in memory. `tools/mutants/run` shows what these tests have to notice.
+//! The rules at their edges, on ledgers in memory. `tools/mutants/rules` shows what these tests have to notice.
 
 mod counting;
 mod disputes;
