@@ -76,8 +76,18 @@ impl Fixes {
 
     /// The names of the patches that the definition applies.
     fn taken(&self, definition: &str) -> impl Iterator<Item = &str> {
-        let patterns = Vec::from_iter(patterns(definition).iter().filter_map(|one| Regex::new(one).ok()));
+        let patterns = patterns(self.own_part(definition));
+        let patterns = Vec::from_iter(patterns.iter().filter_map(|one| Regex::new(one).ok()));
         self.names().filter(move |name| patterns.iter().any(|pattern| pattern.is_match(name)))
+    }
+
+    /// A definition may unpack the archives of several revisions in turn, each with patterns of its own. This is the
+    /// text between this one and the next, or all of it if there are no patterns there.
+    fn own_part<'a>(&self, definition: &'a str) -> &'a str {
+        let version = self.changelog.split(')').next().unwrap_or_default();
+        let name = format!("-{}{PACKAGING}", version.rsplit('-').next().unwrap_or_default());
+        let part = definition.rsplit_once(&name).and_then(|(_, rest)| rest.split(PACKAGING).next());
+        part.filter(|part| !patterns(part).is_empty()).unwrap_or(definition)
     }
 
     /// Their texts.
@@ -239,6 +249,17 @@ mod tests {
         assert_eq!(missing("RUN debian-fixes CVE '^c[a-o]+kie'"), ["CVE-2026-1002"]);
         assert_eq!(missing("RUN debian-fixes CVE\nCOPY cookie ."), ["CVE-2026-1002", "CVE-2026-1003"]);
         assert_eq!(missing("RUN debian-fixes '^(C(V|W)E|build)'"), ["CVE-2026-1002", "CVE-2026-1003"]);
+    }
+
+    #[test]
+    fn the_patterns_for_another_revision_take_nothing() {
+        let (own, other) = ("x_${VERSION}-3+deb13u2.debian.tar.xz", "x_1.1-1+deb12u1.debian.tar.xz");
+        for (first, second) in [((own, "cookie"), (other, "CVE")), ((other, "CVE"), (own, "cookie"))] {
+            let steps =
+                [first, second].map(|(file, pattern)| format!("tar xf {file} && debian-fixes {pattern}"));
+            let definition = format!("ADD {own} .\nADD {other} .\nRUN {}", steps.join(" && "));
+            assert_eq!(fixes().missing(&definition), ["CVE-2026-1001", "CVE-2026-1002"]);
+        }
     }
 
     #[test]
