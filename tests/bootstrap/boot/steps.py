@@ -28,6 +28,8 @@ PROOF = re.compile(r"RUN sh files/prove\.sh (\w+) ")
 # A step that has several proofs ends with the last of them.
 PROOFS = {found[1]: i for i, line in enumerate(LINES) if (found := PROOF.match(line)) and not PROOF.match(LINES[i + 1])}
 FOLDERS = ["bin", "build", "lib", "opt", "tmp", "usr"]
+# busybox's tar does not restore the owner of a symbolic link. A later RUN that did would separate the hard links.
+UNPACK = f"umask 0 && /busybox tar xf snapshot.tar && rm snapshot.tar && /busybox chown -hR 1000:1000 {' '.join(FOLDERS)}"
 SMALLEST_IMAGE = ["FROM scratch AS package", "COPY Containerfile /"]
 BUILT = "built: bootstrap/stage1 "
 DIGEST = BUILT + support.recorded_digest("stage1")
@@ -123,8 +125,8 @@ def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
     first = PROOFS[proof]
     last = min((i for i in PROOFS.values() if i > first), default=None)
     tree = tree_with([
-        f"FROM scratch AS {stage_at(proof)}", "COPY busybox snapshot.tar /", 'RUN ["/busybox", "tar", "xf", "/snapshot.tar"]',
-        'RUN ["/busybox", "rm", "/snapshot.tar"]', *settings_at(proof),
+        f"FROM scratch AS {stage_at(proof)}", "COPY busybox snapshot.tar /", f'RUN ["/busybox", "sh", "-c", "{UNPACK}"]',
+        *settings_at(proof),
         *(LINES[first:last + 1] + SMALLEST_IMAGE if last else LINES[first:]),
     ])
     package = tree.top / "packages/bootstrap/stage1"
