@@ -160,20 +160,27 @@ impl Sites {
     ) -> Result<Vec<String>> {
         let findings = self.findings(workspace, gate)?;
         let (mut commands, mut obstacles) = (Vec::new(), BTreeSet::new());
-        let unknown = self.unknown_registries(workspace.store()?, gate, &findings);
+        let store = workspace.store()?;
+        let unknown = self.unknown_registries(store, gate, &findings);
         for receipt in self.receipts.iter().chain(&unknown) {
             let is_it = |place: &String| [&receipt.place, &url(&receipt.place)].contains(&place);
             let own = findings.iter().find(|(place, _)| is_it(place)).map(|(_, finding)| finding);
             let platforms = platforms_to_send(gate, receipt, own);
             let site = self.sites.iter().find(|site| is_it(&site.place));
-            let can_send = receipt.route != Route::Publish || publish::team(workspace.root()?, gate).is_ok();
-            if can_send && !platforms.is_empty() && site.is_some_and(|site| site.needs_signatures_now(gate)) {
+            let fault = match receipt.route {
+                Route::Publish => publish::team(workspace.root()?, gate).err().map(|why| why.line()),
+                _ => None,
+            };
+            if fault.is_none()
+                && !platforms.is_empty()
+                && site.is_some_and(|site| site.needs_signatures_now(gate))
+            {
                 // Signatures need no build. What is left shows in the next status.
                 commands.insert(0, cairn(gate.platform(), &receipt.arguments()));
                 continue;
             }
             for platform in platforms {
-                if let Some(why) = obstacle(workspace, gate, receipt, platform)? {
+                if let Some(why) = fault.clone().or_else(|| other_build(store, gate, receipt, platform)) {
                     obstacles.insert(format!(
                         "an update of {} from elsewhere, or a repair: {why}",
                         redact(&receipt.place)
@@ -229,26 +236,16 @@ fn platforms_to_send(gate: &Gate, receipt: &Receipt, finding: Option<&Finding>) 
     }
 }
 
-/// Why another run for this platform would achieve nothing.
-fn obstacle(
-    workspace: &Workspace,
-    gate: &Gate,
-    receipt: &Receipt,
-    platform: Platform,
-) -> Result<Option<String>> {
-    if receipt.route == Route::Publish
-        && let Err(why) = publish::team(workspace.root()?, gate)
-    {
-        return Ok(Some(why.line()));
-    }
-    let (store, side) = (workspace.store()?, gate.on(platform));
+/// Says why this machine cannot send a platform's images, if its own build of one differs from the trusted one.
+fn other_build(store: &Store, gate: &Gate, receipt: &Receipt, platform: Platform) -> Option<String> {
+    let side = gate.on(platform);
     let differs = |subject: &&Subject| built_here(store, subject).is_some() && !has_image(store, subject);
     let differing =
         receipt::trusted(side).into_iter().filter_map(|(name, _)| side.subject(name)).find(differs);
     // New verdicts go out in any case.
-    Ok(differing
+    differing
         .filter(|_| receipt.has_verdicts_of(gate))
-        .map(|one| format!("this machine built another image of {}", one.name)))
+        .map(|one| format!("this machine built another image of {}", one.name))
 }
 
 /// The command that builds the trusted images that this store lacks.
