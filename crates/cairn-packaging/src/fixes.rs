@@ -76,21 +76,21 @@ impl Fixes {
 
     /// The names of the patches that the definition applies.
     fn taken(&self, definition: &str) -> impl Iterator<Item = &str> {
-        let patterns = patterns(self.own_part(definition));
+        let patterns = self.own_patterns(definition);
         let patterns = Vec::from_iter(patterns.iter().filter_map(|one| Regex::new(one).ok()));
         self.names().filter(move |name| patterns.iter().any(|pattern| pattern.is_match(name)))
     }
 
-    /// A definition may unpack the archives of several revisions in turn, each with patterns of its own. This is the
-    /// text between this one and the next, or all of it if there are no patterns there.
-    fn own_part<'a>(&self, definition: &'a str) -> &'a str {
+    /// A definition may unpack several revisions, each followed by its own patterns. If none follow this revision, all
+    /// of the definition's patterns count.
+    fn own_patterns(&self, definition: &str) -> Vec<String> {
         let version = self.changelog.split(')').next().unwrap_or_default();
         let name = format!("-{}{PACKAGING}", version.rsplit('-').next().unwrap_or_default());
         let part = definition.rsplit_once(&name).and_then(|(_, rest)| rest.split(PACKAGING).next());
-        part.filter(|part| !patterns(part).is_empty()).unwrap_or(definition)
+        part.map(patterns).filter(|own| !own.is_empty()).unwrap_or_else(|| patterns(definition))
     }
 
-    /// Their texts.
+    /// The texts of the patches that the definition applies.
     pub(crate) fn taken_texts(&self, definition: &str) -> Vec<String> {
         self.taken(definition).map(|name| self.text(name).to_owned()).collect()
     }
