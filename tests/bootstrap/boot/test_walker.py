@@ -7,7 +7,7 @@ import support
 
 IMAGE = pathlib.Path(__file__).with_name("image")
 # What `cairn build` prints for a copy of that directory among its packages.
-IMAGE_DIGEST = "sha256:cfd2a3be63e16bbbff4fb448f28579ec5ec388c345390f157104a5b4717a9068"
+IMAGE_DIGEST = "sha256:1a7402ab31e47e1a75c655a54c1d068f7c74817aab4078b0000aba42ad3a0dfd"
 
 REFUSED = {
     "CMD x": "cannot obey this: CMD x",

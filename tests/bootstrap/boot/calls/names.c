@@ -5,9 +5,9 @@ void names(void) {
     char name[] = "many/aa";
     TRY(MKDIR, "d", 0777); TRY(MKDIR, "d", 0777); TRY(MKDIR, "d/e/", 0700); TRY(MKDIR, "no/e", 0700); TRY(MKDIR, "d/.", 0700);
     put_file("d/f", "first", 0644); put_file("g", "second", 0644);
-    TRY(SYMLINK, "d/e", "short"); TRY(SYMLINK, "/work/d/f", "long"); TRY(SYMLINK, "loop", "loop"); TRY(SYMLINK, "new", "dangling");
+    TRY(SYMLINK, "d/e", "short"); TRY(SYMLINK, "/test/d/f", "long"); TRY(SYMLINK, "loop", "loop"); TRY(SYMLINK, "new", "dangling");
     TRY(SYMLINK, "x", "g"); TRY(SYMLINK, "", "x"); TRY(MKDIR, "dangling", 0777);
-    show_file("short/../f"); show_file("long"); show_file("/../work//./d/f");
+    show_file("short/../f"); show_file("long"); show_file("/../test//./d/f");
     TRY(OPEN, "loop", RDONLY); TRY(OPEN, "long", NOFOLLOW); TRY(OPEN, "long/", RDONLY); TRY(OPEN, "dangling", O_CREAT | EXCL, 0644);
     put_file("dangling", "through a link", 0644); show_file("new");
     show_bytes("link", text, TRY(READLINK, "long", text, 99)); TRY(READLINK, "long", text, 3); TRY(READLINK, "g", text, 9);
@@ -21,7 +21,7 @@ void names(void) {
 
     TRY(CHDIR, "d/f"); TRY(CHDIR, "no"); TRY(CHDIR, "empty"); show_directory(); TRY(GETCWD, text, 11); TRY(GETCWD, text, 12);
     TRY(RENAME, "../empty", "../d/moved"); show_directory(); TRY(RMDIR, "../moved/"); show_directory(); TRY(CREAT, "x", 0644);
-    TRY(CHDIR, "/"); show_directory(); TRY(CHDIR, "work");
+    TRY(CHDIR, "/"); show_directory(); TRY(CHDIR, "test");
     CHILD(TRY(CHROOT, "d"); SYS(CHDIR, "/.."); show_directory(); show_file("../f"));
     TRY(OPEN, "d", DIRECTORY); TRY(READ, 3, text, 1); TRY(OPENAT, 3, "f", RDONLY); TRY(OPENAT, 4, "f", RDONLY); TRY(OPENAT, 9, "f", RDONLY);
     TRY(GETDENTS, 4, text, 999); TRY(GETDENTS, 3, text, 8); SYS(CLOSE, 3); SYS(CLOSE, 4);
