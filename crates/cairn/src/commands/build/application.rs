@@ -49,7 +49,7 @@ pub fn build(workspace: &Workspace, args: &Build, output: Output, may_redate: bo
     if args.update {
         workspace.warn_of_untracked_files();
     }
-    // The image is there, so this only compares or records it, which is no second build to report.
+    // The image is already built. This pass only compares or records it, so it reports no progress.
     (engine.options.no_cache, engine.options.rebuild) = (false, false);
     engine.progress = Arc::new(Silent);
     engine.build(targets)?;
