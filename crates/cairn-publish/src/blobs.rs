@@ -9,6 +9,7 @@ use cairn_core::store::Store;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
+use itertools::Itertools;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
@@ -37,17 +38,21 @@ pub struct Stored {
 }
 
 impl Blobs<'_> {
-    /// Hashes all blobs among the directory's `files` on every CPU, so that only damaged ones are read again.
-    pub fn check_all(&mut self, files: &BTreeSet<String>) {
-        let packed = files.iter().filter_map(|file| file.strip_prefix("blobs/sha256/")?.strip_suffix(".gz"));
-        let digests = Vec::from_iter(packed.filter_map(|hex| Digest::from_hex(hex).ok()));
-        let root = self.directory.path("");
-        let whole = parallel::map(&digests, parallel::cpus(), |digest| {
-            let open = |ending| File::open(root.join(blob_path(digest) + ending));
-            (has_hash(open(""), digest) && has_hash(open(".gz").map(GzDecoder::new), digest))
-                .then_some(*digest)
-        });
-        self.checked.extend(whole.into_iter().flatten());
+    /// Makes these blobs whole, on every CPU. Returns the first failure, after the others have been done.
+    pub fn provide(&mut self, digests: impl IntoIterator<Item = Digest>) -> Result<(), Error> {
+        let digests =
+            digests.into_iter().filter(|digest| !self.checked.contains(digest)).unique().collect_vec();
+        let (directory, store) = (self.directory, self.store);
+        let results =
+            parallel::map(&digests, parallel::cpus(), |digest| make_whole(directory, store, digest));
+        let mut outcome = Ok(());
+        for (digest, result) in digests.into_iter().zip(results) {
+            outcome = outcome.and(result.map(|repaired| {
+                self.announce(repaired);
+                self.checked.insert(digest);
+            }));
+        }
+        outcome
     }
 
     /// Makes an image whole. Unless `thorough`, a layer of the right size is not hashed.
@@ -65,7 +70,7 @@ impl Blobs<'_> {
                     .map_or(0, |meta| meta.len())
             };
             if thorough || length("") != layer.size || length(".gz") == 0 {
-                self.blob(&layer.digest)?;
+                self.provide([layer.digest])?;
             }
             packed += length(".gz");
             blobs.push(layer.digest);
@@ -85,51 +90,56 @@ impl Blobs<'_> {
             return Ok(true);
         }
         let Ok(source) = self.store.open_source(hash) else { return Ok(false) };
-        self.announce_repair(&path);
+        let damaged = existing(self.directory, &path);
         self.directory.write(&path, |file| copy(source, file, hash))?;
+        self.announce(damaged);
         Ok(true)
     }
 
     fn document(&mut self, digest: &Digest) -> Result<Vec<u8>, Error> {
-        self.blob(digest)?;
+        self.provide([*digest])?;
         fs::read(self.directory.path(&blob_path(digest))).map_err(Error::Read)
     }
 
-    /// A blob and its compressed copy. Either one, or the store, restores the other.
-    fn blob(&mut self, digest: &Digest) -> Result<(), Error> {
-        if self.checked.contains(digest) {
-            return Ok(());
-        }
-        let (plain, packed) = (blob_path(digest), blob_path(digest) + ".gz");
-        let directory = self.directory;
-        let unpacked = || File::open(directory.path(&packed)).map(GzDecoder::new);
-        let packed_is_whole = has_hash(unpacked(), digest);
-        if !has_hash(File::open(directory.path(&plain)), digest) {
-            let source: Box<dyn Read> = match self.store.open_blob(digest) {
-                Ok(blob) => Box::new(blob),
-                Err(_) if packed_is_whole => Box::new(unpacked().map_err(Error::Read)?),
-                Err(_) => return Err(Error::Lost(*digest)),
-            };
-            self.announce_repair(&plain);
-            directory.write(&plain, |file| copy(source, file, digest))?;
-        }
-        if !packed_is_whole {
-            self.announce_repair(&packed);
-            directory.write(&packed, |file| {
-                let mut encoder = GzEncoder::new(file, Compression::best());
-                copy(File::open(directory.path(&plain))?, &mut encoder, digest)?;
-                encoder.finish().map(drop)
-            })?;
-        }
-        self.checked.insert(*digest);
-        Ok(())
+    fn announce(&self, repaired: impl IntoIterator<Item = String>) {
+        repaired.into_iter().for_each(|path| self.report.note(&format!("Repaired {path}")));
     }
+}
 
-    fn announce_repair(&self, path: &str) {
-        if self.directory.path(path).exists() {
-            self.report.note(&format!("Repairing {path}"));
-        }
+/// The blobs among a directory's files.
+pub fn listed(files: &BTreeSet<String>) -> impl Iterator<Item = Digest> {
+    let packed = files.iter().filter_map(|file| file.strip_prefix("blobs/sha256/")?.strip_suffix(".gz"));
+    packed.filter_map(|hex| Digest::from_hex(hex).ok())
+}
+
+/// A blob and its compressed copy. Either one, or the store, restores the other. Returns the damaged files.
+fn make_whole(directory: &Directory, store: &Store, digest: &Digest) -> Result<Vec<String>, Error> {
+    let (plain, packed) = (blob_path(digest), blob_path(digest) + ".gz");
+    let unpacked = || File::open(directory.path(&packed)).map(GzDecoder::new);
+    let packed_is_whole = has_hash(unpacked(), digest);
+    let mut repaired = Vec::new();
+    if !has_hash(File::open(directory.path(&plain)), digest) {
+        let source: Box<dyn Read> = match store.open_blob(digest) {
+            Ok(blob) => Box::new(blob),
+            Err(_) if packed_is_whole => Box::new(unpacked().map_err(Error::Read)?),
+            Err(_) => return Err(Error::Lost(*digest)),
+        };
+        repaired.extend(existing(directory, &plain));
+        directory.write(&plain, |file| copy(source, file, digest))?;
     }
+    if !packed_is_whole {
+        repaired.extend(existing(directory, &packed));
+        directory.write(&packed, |file| {
+            let mut encoder = GzEncoder::new(file, Compression::best());
+            copy(File::open(directory.path(&plain))?, &mut encoder, digest)?;
+            encoder.finish().map(drop)
+        })?;
+    }
+    Ok(repaired)
+}
+
+fn existing(directory: &Directory, path: &str) -> Option<String> {
+    directory.path(path).exists().then(|| path.to_owned())
 }
 
 fn has_hash(source: io::Result<impl Read>, expected: &Digest) -> bool {

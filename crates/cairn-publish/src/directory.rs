@@ -3,12 +3,12 @@
 use cairn_core::digest::{self, Digest};
 use cairn_core::json;
 use rustix::fs::{FlockOperation, flock};
-use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::os::unix::fs::{MetadataExt, symlink};
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, MutexGuard};
 use walkdir::{DirEntry, WalkDir};
 
 /// Why something cannot be published.
@@ -32,7 +32,7 @@ pub struct Directory {
     root: PathBuf,
     _lock: File,
     /// Directories whose entries changed since the last [`Directory::sync`].
-    changed: RefCell<BTreeSet<PathBuf>>,
+    changed: Mutex<BTreeSet<PathBuf>>,
 }
 
 impl Directory {
@@ -41,7 +41,7 @@ impl Directory {
         fs::create_dir_all(root).map_err(at(root))?;
         let lock = File::open(root).map_err(at(root))?;
         flock(&lock, FlockOperation::LockExclusive).map_err(|errno| at(root)(errno.into()))?;
-        Ok(Directory { root: root.to_owned(), _lock: lock, changed: RefCell::default() })
+        Ok(Directory { root: root.to_owned(), _lock: lock, changed: Mutex::default() })
     }
 
     pub fn path(&self, path: &str) -> PathBuf {
@@ -121,7 +121,7 @@ impl Directory {
 
     /// Waits until every name written so far is on the disk.
     pub fn sync(&self) -> Result<(), Error> {
-        let changed = self.changed.take();
+        let changed = std::mem::take(&mut *self.changed());
         changed.iter().try_for_each(|dir| File::open(dir).and_then(|dir| dir.sync_all()).map_err(at(dir)))
     }
 
@@ -147,10 +147,14 @@ impl Directory {
         Ok(files)
     }
 
+    fn changed(&self) -> MutexGuard<'_, BTreeSet<PathBuf>> {
+        self.changed.lock().expect("no panic while it is held")
+    }
+
     /// Makes a file beside its place and renames it.
     fn replace(&self, path: &str, make: impl FnOnce(&Path) -> io::Result<()>) -> Result<(), Error> {
         let parents = Path::new(path).ancestors().skip(1).map(|dir| self.root.join(dir));
-        self.changed.borrow_mut().extend(parents);
+        self.changed().extend(parents);
         let path = self.path(path);
         fs::create_dir_all(path.parent().unwrap_or(&self.root)).map_err(at(&path))?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();

@@ -5,7 +5,7 @@ pub(crate) mod state;
 
 pub use site::team;
 
-use crate::blobs::{Blobs, Stored};
+use crate::blobs::{self, Blobs, Stored};
 use crate::catalogue::{self, Site};
 use crate::directory::{Directory, Error, blob_path};
 use crate::inventory::{self, Holdings, Inventory};
@@ -108,16 +108,13 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
     // Only a directory serves the votes that podman counts.
     site.has_podman_policy =
         request.has_layers && evidence.as_ref().is_some_and(|evidence| evidence.podman_policy.is_some());
-    let mut blobs = Blobs {
+    let blobs = Blobs {
         directory: &directory,
         store: request.store,
         report: request.report,
         has_layers: request.has_layers,
         checked: BTreeSet::new(),
     };
-    if request.check_all {
-        blobs.check_all(&files);
-    }
     let summary = Summary { repository: state.place(), is_complete, ..Summary::default() };
     let run = Run {
         request,
@@ -127,7 +124,7 @@ pub fn run(dir: &Path, request: &Publication<'_>) -> Result<Summary, Failure> {
         blobs,
         summary,
     };
-    run.all(inventory, &state, evidence).map_err(failed())
+    run.all(inventory, &files, &state, evidence).map_err(failed())
 }
 
 /// Returns the images that have gained a tag.
@@ -159,6 +156,7 @@ impl Run<'_> {
     fn all(
         mut self,
         mut inventory: Inventory,
+        files: &BTreeSet<String>,
         state: &State,
         evidence: Option<evidence::Update>,
     ) -> Result<Summary, Error> {
@@ -171,6 +169,11 @@ impl Run<'_> {
         for hash in &request.sources {
             self.summary.absent_sources += usize::from(!self.blobs.source(hash)?);
         }
+        let layers =
+            request.outgoing.iter().flat_map(|one| one.record.layers.clone()).filter(|_| request.has_layers);
+        request.report.note("Checking and compressing layers");
+        // A failure comes up again below, where it is known which image it harms.
+        let _ = self.blobs.provide(layers.chain(blobs::listed(files).filter(|_| request.check_all)));
         let outgoing: BTreeMap<&Name, &Outgoing<'_>> =
             request.outgoing.iter().map(|one| (&one.record.name, one)).collect();
         let total = inventory.len();

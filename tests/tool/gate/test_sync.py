@@ -45,10 +45,10 @@ class Sync(unittest.TestCase):
         world.release(BASE, "2")
         images = {world.recorded(name)[7:]: name for name in (BASE, TOP)}
         disk, log, checked = Disk(files=set(world.site.rglob("*"))), world.root / "calls", 0
-        strace = [need("strace"), "-yz", "-o", log, "-e", "trace=write,fsync,/^(rename|mkdir)"]
+        strace = [need("strace"), "-fyz", "-o", log, "-e", "trace=write,fsync,/^(rename|mkdir)"]
         ended = run(*strace, CAIRN, "--tree", world.tree, "--home", world.root / "ada", "publish", world.site)
         self.assertEqual(ended.returncode, 0, ended.stderr)
-        for line in log.read_text().splitlines():
+        for line in re.findall(r"(?m)^\d+ +(\w.*)", log.read_text()):
             paths = [Path(path) for path in re.findall(f'[<"]({re.escape(str(world.site))}[^>"]*)', line)]
             if not paths or line.startswith("write") and f"<{paths[0]}>" not in line:
                 continue
