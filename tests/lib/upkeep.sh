@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # sourced after checks.sh
 # Small trees and a Debian archive in $www, for tests of `cairn update`.
-www=$work/www uploads=0
+www=$work/www uploads=0 release_files=()
 unset "${!CAIRN_@}" "${!CARGO_@}" "${!PIP_@}" {DEBIAN,CRATES,NPM,PYPI}_MIRROR
 unset {http,https,all}_proxy {HTTP,HTTPS,ALL}_PROXY
 export CAIRN_HOME=$work/store XDG_CONFIG_HOME=$work/config GIT_CONFIG_GLOBAL=/dev/null
@@ -32,12 +32,12 @@ package() {
 # add FILE LOCATION [DESTINATION]: the instruction for a file of the server.
 add() { echo "ADD --checksum=sha256:$(sum "$www/$1") $2 ${3:-/}"; }
 
-# upload SUITE NAME VERSION CONTENT [CHANGELOG [PATH TEXT…]]
+# upload SUITE NAME VERSION CONTENT [CHANGELOG [PATH TEXT…]]: upstream's archive also gets the pairs in $release_files.
 upload() {
     local archive=$www/debian pool=pool/main/x/$2 file
     [[ $1 == *-security ]] && archive=$www/debian-security pool=pool/updates/main/x/$2
     local files=("$2_${3%-*}.orig.tar.gz" "$2_$3.debian.tar.gz") index=$archive/dists/$1/main/source/Sources
-    pack "$archive/$pool/${files[0]}" x/NEWS "$2 ${3%-*} $4"
+    pack "$archive/$pool/${files[0]}" x/NEWS "$2 ${3%-*} $4" "${release_files[@]}"
     pack "$archive/$pool/${files[1]}" debian/changelog \
         "$2 ($3) $1; urgency=high\n  * ${5-}\n$2 (0.1-1) sid;\n  * CVE-2000-0001" "${@:6}"
     mkdir -p "${index%/*}"

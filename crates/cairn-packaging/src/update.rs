@@ -11,6 +11,7 @@
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
 //! records     the provenance of its new sources
+//! watched     the names that they add, if somebody must judge them
 //! batch       which fixes are built together, and in which order
 //! apply       download and write; with `commit` also build, test, record and commit, with the CVEs from `cves`
 //! ```
@@ -31,6 +32,7 @@ mod registry;
 pub mod settled;
 mod support;
 pub(crate) mod upstream;
+mod watched;
 
 use crate::Packager;
 use crate::new::locked;
