@@ -1,6 +1,7 @@
 /* process.c: how processes begin and end. */
 
-enum { FORK_TIME = 10, WNOHANG = 1, WUNTRACED = 2, RUSAGE_SIZE = 72, CLONE_LIKE_VFORK = 0x4100, WRITE_LDT = 1 };
+enum { FORK_TIME = 10, WNOHANG = 1, WUNTRACED = 2, RUSAGE_SIZE = 72, WRITE_LDT = 1 };
+enum { CLONE_LIKE_VFORK = 0x4100, CLONE_THREAD = 0x10000 };
 
 int process_count;
 int forked;                             /* tells the scheduler to let the new process run */
@@ -70,8 +71,10 @@ int do_fork(int lending, int stack) {
     return child->id;
 }
 
-/* Only as posix_spawn uses it. */
+/* Only as posix_spawn uses it. A thread is refused, as Linux refuses one to a user who has too many. The only program
+ * that asks is a test in the configure scripts of gcc 10's libraries, which then gives the answer that it gives with one. */
 int do_clone(int flags, int stack) {
+    if (flags & CLONE_THREAD) return EAGAIN;
     if (flags != (CLONE_LIKE_VFORK | SIGCHLD)) unsupported();
     return do_fork(1, stack);
 }

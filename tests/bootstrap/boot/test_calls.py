@@ -7,7 +7,7 @@ import unittest
 import support
 
 CALLS = pathlib.Path(__file__).with_name("calls")
-IN_ASSEMBLY = {119, 120, 190}  # sigreturn, clone and vfork
+IN_ASSEMBLY = {119, 190}  # sigreturn and vfork
 SENDFILE = 239  # Ours always fails, as Linux's does for some files.
 
 

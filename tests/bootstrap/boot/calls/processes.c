@@ -18,6 +18,13 @@ void set_local_word(int *word) {
     __asm__("mov %%ax, %%gs" : : "a"(7));
 }
 
+/* The flags are those of musl's pthread_create. Our kernel needs no limit to refuse, and lets nobody set one. */
+void refused_thread(void) {
+    int no_more[4] = {0}, description[] = {-1, (int) words, 0xfffff, 0x51}, id = 0;
+    SYS(SETUID, 1000); SYS(PRLIMIT, 0, 6, no_more, 0);
+    TRY(CLONE, 0x7d0f00, text + sizeof text, &id, description, &id); SHOW(id); TRY(WAITPID, -1, 0, 0);
+}
+
 void processes(void) {
     int id = SYS(GETPID), child, status, mine = 11, theirs = 22;
     SHOW(SYS(GETTID) == id); SHOW(SYS(SET_TID_ADDRESS, 0) == id);
@@ -31,6 +38,7 @@ void processes(void) {
     SYS(CLOSE, 4); TRY(READ, 3, text, 9); TRY(READ, 3, text, 9); SYS(CLOSE, 3);
     SHOW(try_vfork() > 0); SHOW(shared != 0); SHOW(reap());
     SHOW(try_clone() > 0); SHOW(shared); SHOW(reap());
+    CHILD(refused_thread());
     set_thread_word(&mine); set_float_control(0x27f);
     CHILD(SHOW(thread_word()); SHOW(float_control()); set_thread_word(&theirs); set_float_control(0x7f); SHOW(thread_word()));
     CHILD(set_local_word(&theirs); SHOW(thread_word()); CHILD(SHOW(thread_word())); SHOW(thread_word()));
