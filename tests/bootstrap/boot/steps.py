@@ -33,9 +33,8 @@ UNPACK = f"umask 0 && /busybox tar xf snapshot.tar && rm snapshot.tar && /busybo
 SMALLEST_IMAGE = ["FROM scratch AS package", "COPY Containerfile /"]
 BUILT = "built: bootstrap/stage1 "
 DIGEST = BUILT + support.recorded_digest("stage1")
-# The machine of boot/run, whose verdict does not apply here because the other images are stand-ins.
-QEMU = ["qemu-system-i386", "-nodefaults", "-nic", "none", "-display", "none", "-accel", "tcg", "-m", "3583",
-        "-no-reboot", "-boot", "reboot-timeout=0", "-serial", "stdio"]
+# Without boot/run, whose verdict does not apply here because the other images are stand-ins.
+QEMU = support.REPOSITORY / "boot/qemu"
 
 
 def stage_at(proof: str) -> str:
@@ -61,9 +60,9 @@ def watch(command: Sequence[str | pathlib.Path]) -> str:
         assert child.stdout
         try:
             for line in child.stdout:
-                if command[0] == QEMU[0] and line.startswith("walker: "):
+                if command[0] == QEMU and line.startswith("walker: "):
                     if started is not None:
-                        print(f"took {cpu_seconds(child.pid) - started:.0f} CPU-seconds")
+                        print(f"took {cpu_seconds(child.pid) - started:.1f} CPU-seconds")
                     started = cpu_seconds(child.pid) if line.startswith("walker: RUN ") else None
                 print(line, end="", flush=True)
                 if line.startswith((BUILT, "halted: ")):
@@ -138,8 +137,7 @@ def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
     (package / "busybox").chmod(0o755)
     tree.replace_stage0("\n".join(SMALLEST_IMAGE) + "\n")
     tree.write_disk()
-    start = on_linux(tree, linux) if linux else ["-drive", f"file={tree.disk},format=raw,if=virtio,readonly=on"]
-    built = watch(QEMU + start)
+    built = watch([QEMU, tree.disk, *(on_linux(tree, linux) if linux else [])])
     return bool(built) if last else built == DIGEST
 
 
