@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 """Runs stage 1 on our kernel one step at a time, because all of it takes hours under emulation. Not part of the suite.
 
-    steps.py snapshots DIR         builds stage 1 on Linux, as root, and after each proof saves all files as DIR/PROOF.tar
+    steps.py snapshots DIR         builds stage 1 on Linux, and after each proof saves all files as DIR/PROOF.tar
     steps.py boot DIR PROOF        starts qemu from that snapshot, proves it again, and runs to the next proof or the digest
     steps.py boot DIR PROOF LINUX  does the same on an i386 vmlinuz, to compare the times
 
-Each RUN is followed by the CPU time that qemu took for it.
+Each RUN is followed by the CPU time that qemu took for it. On Linux only the walker is root, which chroot needs.
 
 A proof covers what its step installed, and not the rest of a snapshot. So this tests the kernel, but unlike an unbroken
 run it trusts the Linux that made the snapshot.
@@ -84,23 +84,26 @@ def saving(proof: str) -> list[str]:
         "RUN rm -rf /build/gcc10/[a-z]*",
         f"FROM scratch AS {stage_at(proof)}",
         *(f"COPY --from={stage_at(proof)} --chown=1000:1000 /{name} /{name}" for name in FOLDERS),
-        f"RUN tar -cf /snapshot.tar {' '.join(FOLDERS)}",
+        "USER 1000:1000",
+        "WORKDIR /saved",
+        f"RUN tar -C / -cf snapshot.tar {' '.join(FOLDERS)}",
         *settings_at(proof),
     ]
 
 
 def snapshots(folder: pathlib.Path) -> bool:
-    lines = LINES.copy()
+    """Stops at the last proof, because the step after it runs as root."""
+    lines = LINES[:max(PROOFS.values()) + 1] + SMALLEST_IMAGE
     for proof, i in PROOFS.items():
         lines[i] = "\n".join([lines[i], *saving(proof)])
     tree = tree_with(lines)
     tree.write_disk()
     folder.mkdir()
     tree.prepare_for_linux(folder)
-    # Stage 0 has used two roots, and the first steps of stage 1 a third.
-    for root, proof in enumerate(PROOFS, 4):
-        (folder / f"{proof}.tar").symlink_to(f"roots/{root}/snapshot.tar")
-    return watch(["chroot", folder, "/walker"]) == DIGEST
+    # Stage 0 has used three roots, and the first steps of stage 1 a fourth.
+    for root, proof in enumerate(PROOFS, 5):
+        (folder / f"{proof}.tar").symlink_to(f"roots/{root}/saved/snapshot.tar")
+    return bool(watch(["chroot", folder, "/walker"]))
 
 
 def cpio_entry(name: str, mode: int, contents: bytes) -> bytes:

@@ -14,12 +14,26 @@ STAGE0 = "packages/bootstrap/stage0"
 COPIED = ["Makefile", "mirrors.tsv", "boot", "digests", "plain", STAGE0]
 # Only a guard against a machine that hangs: the longest run takes a few minutes.
 TIMEOUT = 1500
+NOBODY = 65534
+# Stage 0 compiles its last programs as root, so that root owns them. On Linux the user does, and a copy changes the owner.
+INSTALL = 'RUN ["/home/user/bin/run", "install.run"]\n'
+INSTALL_AS_ROOT = "USER 0:0\n" + INSTALL
+INSTALL_AS_USER = INSTALL + "FROM scratch AS install\nCOPY --from=install --chown=0:0 /home/user/rootfs /home/user/rootfs\n"
 
 
 def scratch() -> pathlib.Path:
     folder = pathlib.Path(tempfile.mkdtemp(prefix="boot-"))
     atexit.register(shutil.rmtree, folder, True)
     return folder
+
+
+def run_unprivileged(command: list[str], folder: pathlib.Path) -> None:
+    """For compilers, which must not be root outside a sandbox. The command runs in the folder, and may write there."""
+    os.chown(folder, NOBODY, NOBODY)
+    try:
+        subprocess.run(command, cwd=folder, user=NOBODY, group=NOBODY, extra_groups=[], check=True)
+    finally:
+        os.chown(folder, 0, 0)
 
 
 @functools.cache
@@ -76,12 +90,15 @@ class Tree:
         shutil.copytree(self.top / "packages", root / "packages")
         shutil.copytree(self.top / "out/boot/sources", root / "sources")
         shutil.copytree(self.top / "boot", root / "boot")
+        recipe = root / STAGE0 / "Containerfile"
+        recipe.write_text(recipe.read_text().replace(INSTALL_AS_ROOT, INSTALL_AS_USER))
+        assert "USER 0" not in recipe.read_text(), "a chroot is no sandbox, so stage 0's compilers must not be root there"
         # The disk has only these two modes, whatever the umask of the clone.
         for path in root.rglob("*"):
             path.chmod(0o755 if path.stat().st_mode & 0o100 else 0o644)
         commands = re.sub(r"#.*", "", (root / "boot/commands").read_text()).replace("\n ", " ")
         for program, *arguments in [line.split() for line in commands.splitlines() if line][:-1]:
-            subprocess.run([root / program, *arguments], cwd=root, check=True)
+            run_unprivileged([f"./{program}", *arguments], root)
 
     def walk_on_linux(self) -> subprocess.CompletedProcess[str]:
         root = scratch()

@@ -1,6 +1,7 @@
 """Where boot/ spells out machine code, GNU as must make the same bytes from the instruction beside it."""
 
 import re
+import shutil
 import subprocess
 import unittest
 
@@ -15,8 +16,9 @@ def assemble(lines: list[str], start: int) -> tuple[list[bytes], dict[str, int]]
     folder = support.scratch()
     marked = "".join(f"line_{i}:\n{line}\n" for i, line in enumerate([*lines, ""]))
     (folder / "a.s").write_text(".intel_syntax noprefix\n" + marked)
+    (folder / "a.s").chmod(0o644)
     for command in ("as --32 -o a.o a.s", f"ld -m elf_i386 -Ttext={start:#x} -e 0 -o a a.o", "objcopy -O binary -j .text a a.bin"):
-        subprocess.run(command.split(), cwd=folder, check=True)
+        support.run_unprivileged(command.split(), folder)
     symbols = subprocess.check_output(["nm", folder / "a"], text=True).splitlines()
     at = {name: int(address, 16) for address, _, name in map(str.split, symbols)}
     code = (folder / "a.bin").read_bytes()
@@ -50,7 +52,10 @@ class Listings(unittest.TestCase):
 
     def test_the_seed_makes_the_sector_from_its_listing(self) -> None:
         made = support.scratch() / "sector"
-        subprocess.run([support.REPOSITORY / support.STAGE0 / "hex0", BOOT / "sector.hex0", made], check=True)
+        for file in support.REPOSITORY / support.STAGE0 / "hex0", BOOT / "sector.hex0":
+            shutil.copy(file, made.parent)
+            made.with_name(file.name).chmod(0o755)
+        support.run_unprivileged(["./hex0", "sector.hex0", "sector"], made.parent)
         self.assertEqual(made.read_bytes(), (BOOT / "sector").read_bytes())
         self.assertEqual(made.stat().st_size, 512)
 

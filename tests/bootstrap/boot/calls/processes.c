@@ -73,13 +73,13 @@ void on(int signal, void *function, int flags) {
 void programs(void) {
     int i;
     char *arguments[] = {"zero", "one", "", 0}, *variables[] = {"A=b", 0}, *large[] = {text, 0};
-    put_file("script", "#! /calls  an option \nrest", 0755); put_file("nested", "#!script\n", 0755);
+    put_file("script", "#! /made/calls  an option \nrest", 0755); put_file("nested", "#!script\n", 0755);
     put_file("lost", "#!/no\n", 0755); put_file("plain", "echo\n", 0755); put_file("circle", "#!circle\n", 0755);
     TRY(EXECVE, "no", arguments, 0); TRY(EXECVE, "d", arguments, 0); TRY(EXECVE, "d/f", arguments, 0); TRY(EXECVE, "plain", arguments, 0);
-    TRY(EXECVE, "lost", arguments, 0); TRY(EXECVE, "circle", arguments, 0); TRY(EXECVE, "/calls", 16, 0);
+    TRY(EXECVE, "lost", arguments, 0); TRY(EXECVE, "circle", arguments, 0); TRY(EXECVE, "/made/calls", 16, 0);
     for (i = 0; i < sizeof text - 1; i++) text[i] = 'x';
-    text[i] = 0; TRY(EXECVE, "/calls", large, 0);
-    CHILD(SYS(OPEN, "d", CLOEXEC); SYS(OPEN, "d", 0); on(10, handler, 0); on(12, 1, 0); SYS(EXECVE, "/calls", arguments, variables));
+    text[i] = 0; TRY(EXECVE, "/made/calls", large, 0);
+    CHILD(SYS(OPEN, "d", CLOEXEC); SYS(OPEN, "d", 0); on(10, handler, 0); on(12, 1, 0); SYS(EXECVE, "/made/calls", arguments, variables));
     CHILD(SYS(EXECVE, "./nested", arguments, 0));
 }
 
