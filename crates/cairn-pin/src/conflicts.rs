@@ -28,6 +28,20 @@ impl Project {
         self.files(file).into_iter().filter_map(conflict).collect()
     }
 
+    /// The question to ask if rustup would have installed another Rust than this one.
+    pub fn other_toolchain(&self, version: &str) -> Option<String> {
+        let (path, text) = self.files("rust-toolchain rust-toolchain.toml").pop_first()?;
+        let channel = match text.lines().find(|line| line.trim_start().starts_with("channel")) {
+            Some(line) => line.split(['"', '\'']).nth(1)?,
+            // The older form of the file is only a name.
+            None => text.split_whitespace().exactly_one().ok()?,
+        };
+        let is_ours = channel == "stable" || versions::is_in_series("rust", channel, version);
+        (!is_ours).then(|| {
+            format!("{path} asks for Rust {channel}, but there is no rustup: the build uses {version}")
+        })
+    }
+
     fn declared_range(&self, software: &str, text: &str) -> Option<String> {
         let line = |start: &str| text.lines().find(|line| line.starts_with(start));
         let member = |section: &str| {

@@ -107,6 +107,9 @@ impl Pinned {
         });
         let conflicts = project.conflicts(&document.text, &original.software, &self.version);
         remarks.extend(conflicts.into_iter().map(Remark::Obstacle));
+        if original.software == "rust" && is_versioned {
+            remarks.extend(project.other_toolchain(&self.version).map(Remark::Question));
+        }
         let is_same_series = original
             .version
             .as_ref()
