@@ -179,8 +179,9 @@ pub fn sum(found: &[Opaque]) -> String {
     let (compilers, emulators) =
         (number(|one| one.kind == Use::Compiler), number(|one| one.place == EMULATOR));
     let code = number(|one| one.kind == Use::Code) - images;
-    let data = found.len() - seeds - images - compilers - emulators - code;
-    let mut sum = match (compilers, images, seeds, code + data) {
+    let tables = number(|one| one.kind == Use::Table);
+    let data = found.len() - seeds - images - compilers - emulators - code - tables;
+    let mut sum = match (compilers, images, seeds, code + tables + data) {
         (1.., ..) => format!(
             "Not built from the seed alone: it rests on {} that nobody can read.",
             count(compilers, "starting compiler")
@@ -195,6 +196,9 @@ pub fn sum(found: &[Opaque]) -> String {
     };
     if code > 0 {
         sum += &format!(" It uses code from others' compilers or generators in {}.", count(code, "place"));
+    }
+    if tables > 0 {
+        sum += &format!(" It has generated tables in {}.", count(tables, "place"));
     }
     if data > 0 {
         sum += &format!(
@@ -230,6 +234,11 @@ mod tests {
             sum(&[seed(), other(), bundle]),
             "Built from the 167-byte seed, but not from source alone. It uses code from others' compilers or \
              generators in 1 place. 1 other binary file went into it."
+        );
+        let table = Opaque { digest: None, kind: Use::Table, ..other() };
+        assert_eq!(
+            sum(&[seed(), table]),
+            "Built from the 167-byte seed, but not from source alone. It has generated tables in 1 place."
         );
         let image = Opaque { kind: Use::Code, ..other() };
         assert_eq!(sum(&[seed(), image]), "cairn cannot tell what went into 1 image from elsewhere.");

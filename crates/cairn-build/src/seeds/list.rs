@@ -26,6 +26,8 @@ pub enum Use {
     Compiler,
     /// The output of somebody else's compiler, bundler or generator, which runs or is compiled. It may be text.
     Code,
+    /// Data in text that a generator wrote, and that is compiled or installed.
+    Table,
     /// Data that gets into the image.
     Installed,
     /// Data that shapes the image without getting into it.
@@ -34,9 +36,10 @@ pub enum Use {
     Unread,
 }
 
-const USES: [(&str, Use); 5] = [
+const USES: [(&str, Use); 6] = [
     ("compiler", Use::Compiler),
     ("code", Use::Code),
+    ("table", Use::Table),
     ("installed", Use::Installed),
     ("read", Use::Read),
     ("unread", Use::Unread),

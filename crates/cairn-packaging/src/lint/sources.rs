@@ -56,8 +56,9 @@ pub fn lint(package: &Package, store: &Store) -> Result<Sources> {
     let deletions = deletions(&package.recipe);
     let mut all_files = Vec::new();
     // The scan finds only binary files, and these lines may be about text.
-    let binary =
-        listed.iter().filter(|line| !matches!(line.stated_use(), Some((Use::Code | Use::Unread, _))));
+    let binary = listed
+        .iter()
+        .filter(|line| !matches!(line.stated_use(), Some((Use::Code | Use::Table | Use::Unread, _))));
     let mut idle: BTreeSet<usize> = binary.map(|line| line.number).collect();
     let place = package.path_of(OPAQUE);
     let is_list = is_list(package);
