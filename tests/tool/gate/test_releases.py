@@ -99,3 +99,11 @@ class Snapshots(unittest.TestCase):
         for command in ["sign", "--snapshot"], ["withdraw", BASE]:
             self.assertIn("snapshot 2 was seen here", world.cairn("ada", *command, status=1))
         self.assertEqual(world.verdict(BASE), "withdrawn")
+
+    def test_a_cluster_admits_nothing_by_a_policy_that_is_exported_after_the_expiry(self) -> None:
+        world = World(signed())
+        policy, image = world.export / "kubernetes.json", str(world.recorded(TOP))
+        self.assertIn(image, policy.read_text())
+        world.day = 31
+        world.export_policy()
+        self.assertNotIn(image, policy.read_text())
