@@ -4,12 +4,14 @@ import hashlib
 import http.server
 import json
 import subprocess
+import sys
 import threading
+import time
 import unittest
 from pathlib import Path
 
 from programs import need
-from world import BASE, CAIRN, HOST, TOP, World, run, signed
+from world import BASE, CAIRN, CHECKOUT, HOST, TOP, World, run, signed
 
 
 def fingerprint(world: World) -> str:
@@ -55,6 +57,16 @@ class Witnesses(unittest.TestCase):
         self.assertEqual([one["name"] for one in world.verify(BASE)[0]["witnesses"]], ["oz"])
         world.record(TOP, "sha256:" + "1" * 64)
         self.assertIn("cannot dispute", world.cairn("oz", "sign", "--witness", "--gpg", "oz@example.org", TOP, status=3))
+
+
+class SecondVerifier(unittest.TestCase):
+    def test_it_needs_only_a_copy_of_the_site_and_the_fingerprint(self) -> None:
+        world = World(signed())
+        page = json.loads((world.site / TOP / "image.json").read_text())
+        question = [world.site, TOP, page["version"], page["definition"], page["image"], "linux/amd64", int(time.time())]
+        for root, status in (fingerprint(world), 0), ("sha256:" + "0" * 64, 4):
+            answer = run(sys.executable, CHECKOUT / "plain/verify.py", *question, f"1:{root}")
+            self.assertEqual(answer.returncode, status, answer.stdout + answer.stderr)
 
 
 class SmallVerifier(unittest.TestCase):
