@@ -2,7 +2,7 @@
 //! docs/guides/applications.md lists the keys.
 
 use cairn_core::tree::application::{SETTINGS, is_tree};
-use cairn_core::tree::read_text;
+use cairn_core::tree::read_or_empty;
 use cairn_core::{Digest, Failure, Result, Tree, doing, text, write_whole};
 use cairn_trust::pins;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,8 +35,7 @@ pub struct Settings {
 impl Settings {
     /// The settings in `dir`; the defaults if it has none.
     pub fn read(dir: &Path) -> Result<Settings> {
-        let text = read_text(dir, SETTINGS).map_err(doing(format!("read {SETTINGS}")))?;
-        Settings::parse(dir.join(SETTINGS), text.unwrap_or_default())
+        Settings::parse(dir.join(SETTINGS), read_or_empty(dir, SETTINGS)?)
     }
 
     /// The settings that record the publishers of a Dockerfile's pins.

@@ -7,9 +7,9 @@
 //! ```
 
 use crate::date::{self, Date};
-use crate::failure::{Failure, Result, doing};
+use crate::failure::{Failure, Result};
 use crate::text::table_lines;
-use crate::tree::{Name, read_text};
+use crate::tree::{Name, read_or_empty};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
@@ -56,7 +56,7 @@ pub fn is_on_branch(version: &str, branch: &str) -> bool {
 impl Branches {
     /// Reads the table of the tree at `root`. A missing one is empty.
     pub fn load(root: &Path) -> Result<Branches> {
-        Branches::parse(&read_text(root, FILE).map_err(doing(format!("read {FILE}")))?.unwrap_or_default())
+        Branches::parse(&read_or_empty(root, FILE)?)
     }
 
     pub fn parse(text: &str) -> Result<Branches> {

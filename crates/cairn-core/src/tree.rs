@@ -42,7 +42,7 @@ pub use cache::StatCache;
 pub use configs::Configs;
 pub use load::{BESIDE, Error, OPAQUE, RECIPE, TEST, UPSTREAM_TEST, ignore_file};
 pub use reach::Reach;
-pub use read::{MAX_TEXT, read_text};
+pub use read::{MAX_TEXT, read_or_empty, read_text};
 pub use recipe::LazyRecipe;
 pub use summary::summary;
 

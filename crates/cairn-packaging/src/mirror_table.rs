@@ -3,10 +3,10 @@
 use crate::Packager;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
-use cairn_core::failure::{Result, doing};
+use cairn_core::failure::Result;
 use cairn_core::plan::Source;
 use cairn_core::text;
-use cairn_core::tree::{Package, read_text};
+use cairn_core::tree::{Package, read_or_empty};
 use cairn_fetch::fetch::Mirrors;
 use cairn_fetch::fetch::debian::pool_path;
 use cairn_fetch::index::{Query, SourceIndex};
@@ -24,7 +24,7 @@ pub struct Table {
 
 impl Table {
     pub fn read(root: &Path) -> Result<Table> {
-        let text = read_text(root, FILE).map_err(doing(format!("read {FILE}")))?.unwrap_or_default();
+        let text = read_or_empty(root, FILE)?;
         let line_end = if text.contains("\r\n") { "\r\n" } else { "\n" };
         Ok(Table { lines: text.lines().map(str::to_owned).collect(), line_end, changed: false })
     }

@@ -5,7 +5,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::report::Report;
 use cairn_core::store::{Store, TempDir};
-use cairn_core::tree::{Name, Tree, read_text};
+use cairn_core::tree::{Name, Tree, read_or_empty};
 use cairn_fetch::fetch::{Fetcher, Mirrors};
 use cairn_fetch::{snapshot, sources};
 use cairn_workspace::Workspace;
@@ -64,7 +64,7 @@ impl<'a> Packager<'a> {
 
     /// The seconds that each package takes to build, according to `times.tsv`.
     pub(crate) fn times(&self) -> Result<BTreeMap<Name, u32>> {
-        let text = read_text(self.root, "times.tsv").map_err(doing("read times.tsv"))?.unwrap_or_default();
+        let text = read_or_empty(self.root, "times.tsv")?;
         let rows = text.lines().filter_map(|line| line.split_once('\t'));
         Ok(rows.filter_map(|(seconds, name)| Some((name.parse().ok()?, seconds.parse().ok()?))).collect())
     }

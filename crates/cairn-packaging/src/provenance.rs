@@ -17,7 +17,7 @@ mod registries;
 use cairn_core::digest::Digest;
 use cairn_core::plan::SourceUrl;
 use cairn_core::tree::Name;
-pub(crate) use cairn_review::provenance::{diff_path, origins, read, signature};
+pub(crate) use cairn_review::provenance::{diff_path, origins, signature};
 use std::collections::BTreeMap;
 
 /// New contents, by path in the tree.

@@ -2,11 +2,12 @@
 
 use super::Review;
 use crate::provenance::changes::{self, Release};
+use crate::provenance::diff_path;
 use crate::provenance::origins::{self, Kind, Origin, Origins, stem};
 use crate::provenance::signature::{Keyring, key_path};
-use crate::provenance::{diff_path, read};
 use cairn_build::seeds::generated::{self, Records};
 use cairn_core::plan::{Source, SourceUrl};
+use cairn_core::tree::read_or_empty;
 use cairn_core::{Digest, Failure, Package, Result};
 use cairn_fetch::git::Git;
 use std::fs;
@@ -67,7 +68,7 @@ fn verify(out: &Review<'_>, checksum: &Digest, source: &Source, origin: &Origin)
         fetched.map_err(|_| Failure::failed(format!("{url} could not be downloaded")))?;
     }
     let keyring = Keyring::new(out.store)?;
-    keyring.import(read(out.root, &key_path(key))?.as_bytes())?;
+    keyring.import(read_or_empty(out.root, &key_path(key))?.as_bytes())?;
     if !keyring.signers(signature, checksum)?.unwrap_or_default().contains(key) {
         return Err(Failure::failed(format!("it does not verify with {}", key_path(key))));
     }

@@ -381,7 +381,6 @@ impl<'a> CallHandler<'a> {
                     self.owners.may_change_names(&dir, None)?;
                 }
                 // The kernel finds the same, or knows better.
-                // The kernel finds the same, or knows better.
                 Err(_) => {}
             }
         }

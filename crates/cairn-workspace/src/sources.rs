@@ -6,9 +6,9 @@ use cairn_build::sources::SourceError;
 use cairn_core::hint::Hint;
 use cairn_core::plan::{DEBIAN_MIRROR, Registry, Source, SourceUrl};
 use cairn_core::store::Lock;
-use cairn_core::tree::read_text;
+use cairn_core::tree::read_or_empty;
 use cairn_core::url::split_scheme;
-use cairn_core::{Digest, Failure, Name, Package, Result, Store, Tree, digest, doing, graph, parallel};
+use cairn_core::{Digest, Failure, Name, Package, Result, Store, Tree, digest, graph, parallel};
 use cairn_fetch::fetch::{Fetcher, MAX_DOWNLOADS, Mirrors};
 use cairn_fetch::settings;
 use cairn_fetch::sources::lock_name;
@@ -26,8 +26,8 @@ pub const OTHER_LOCATION: &str =
 impl Workspace {
     /// What `mirrors.tsv` says.
     pub fn mirrors(&self) -> Result<Mirrors> {
-        let text = read_text(self.root()?, "mirrors.tsv").map_err(doing("read mirrors.tsv"))?;
-        Mirrors::parse(&text.unwrap_or_default()).map_err(|e| Failure::failed(format!("mirrors.tsv: {e}")))
+        let text = read_or_empty(self.root()?, "mirrors.tsv")?;
+        Mirrors::parse(&text).map_err(|e| Failure::failed(format!("mirrors.tsv: {e}")))
     }
 
     /// It knows `$CAIRN_SOURCES`, `mirrors.tsv`, and the mirrors of registries.

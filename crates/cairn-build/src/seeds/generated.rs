@@ -20,7 +20,7 @@ use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
 use cairn_core::text::count;
 use cairn_core::text::table_lines;
-use cairn_core::tree::{Name, Package, read_text};
+use cairn_core::tree::{Name, Package, read_or_empty, read_text};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
@@ -130,7 +130,7 @@ impl Records {
         if !root.join(DIRECTORY).is_dir() {
             return Ok(None);
         }
-        let text = read_text(root, ACCEPTED).map_err(doing(format!("read {ACCEPTED}")))?.unwrap_or_default();
+        let text = read_or_empty(root, ACCEPTED)?;
         let accepted = rows(ACCEPTED, &text, |fields| match fields {
             [hash, who, why] if !fields.contains(&"") => Some(((*hash).to_owned(), format!("{why} ({who})"))),
             _ => None,

@@ -12,6 +12,7 @@ use rustix::io::Errno;
 use super::Error;
 use super::load::at;
 use super::load::invalid;
+use crate::failure::{Failure, doing};
 use crate::text;
 
 /// No text of a tree is larger, in bytes.
@@ -30,6 +31,11 @@ pub fn read_text(directory: &Path, name: &str) -> Result<Option<String>, Error> 
     let mut bytes = Vec::with_capacity(meta.len() as usize);
     file.take(MAX_TEXT).read_to_end(&mut bytes).map_err(at(&path))?;
     Ok(Some(text::decode(&bytes).map_err(|why| invalid(&path, why))?.into_owned()))
+}
+
+/// The same for a file of settings or records, where a missing one is empty.
+pub fn read_or_empty(directory: &Path, name: &str) -> Result<String, Failure> {
+    Ok(read_text(directory, name).map_err(doing(format!("read {name}")))?.unwrap_or_default())
 }
 
 /// Opens a regular file in `directory`; `None` if nothing has that name.

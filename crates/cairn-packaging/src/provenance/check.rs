@@ -1,14 +1,14 @@
 //! Running the tree's `provenance/check` on an archive. It is built like a package, so each step runs in the sandbox
 //! as an ordinary user and is cached.
 
-use super::{diff_path, generators, read};
+use super::{diff_path, generators};
 use crate::{Packager, variant};
 use cairn_build::{Engine, Streams};
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::store::TempDir;
-use cairn_core::tree::{Name, Package, RECIPE, Tree};
+use cairn_core::tree::{Name, Package, RECIPE, Tree, read_or_empty};
 use cairn_fetch::{program, sources};
 use std::cell::OnceCell;
 use std::fs::{self, File};
@@ -96,7 +96,7 @@ impl<'a> Checker<'a> {
         let directory = scratch.path().join(SCRIPTS);
         fs::create_dir_all(&directory).map_err(doing("use the store"))?;
         program::run(Command::new("cp").arg("-RT").arg(root.join(SCRIPTS)).arg(&directory))?;
-        let stages = read(root, &format!("{SCRIPTS}/{RECIPE}"))?;
+        let stages = read_or_empty(root, &format!("{SCRIPTS}/{RECIPE}"))?;
         let text =
             format!("FROM scratch AS downloads\n{downloads}FROM scratch AS archive\n{archive}{stages}");
         write_whole(&directory.join(RECIPE), text.as_bytes())?;

@@ -5,6 +5,7 @@ use cairn_build::seeds::generated::rows;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result};
 use cairn_core::text;
+use cairn_core::tree::read_or_empty;
 use cairn_fetch::{program, sources};
 use std::path::Path;
 use std::process::Command;
@@ -14,7 +15,7 @@ const FILE: &str = "provenance/generators.tsv";
 /// Downloads them, and returns their hashes and their names in the sandbox. One that is unavailable is left out,
 /// which can only leave more to read.
 pub fn download(packager: &Packager<'_>) -> Result<Vec<(Digest, String)>> {
-    let table = super::read(packager.root, FILE)?;
+    let table = read_or_empty(packager.root, FILE)?;
     let is_word = |text: &&str| text.bytes().all(|c| c.is_ascii_alphanumeric() || b".-".contains(&c));
     let listed = rows(FILE, &table, |fields| match fields {
         [hash, words @ .., location] if words.len() == 3 && words.iter().all(is_word) => {

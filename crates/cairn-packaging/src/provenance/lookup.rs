@@ -2,12 +2,13 @@
 
 use super::origins::{Kind, Origin, Origins};
 use super::signature::{Keyring, key_path};
-use super::{Files, Subject, read, registries};
+use super::{Files, Subject, registries};
 use crate::Packager;
 use cairn_core::date;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::plan::{Registry, SourceUrl};
+use cairn_core::tree::read_or_empty;
 use cairn_fetch::fetch::debian::spelled;
 use cairn_fetch::index::{File, IndexEntry, Query, SourceIndex};
 use cairn_packed::archive::{self, Limits};
@@ -83,7 +84,7 @@ fn keyring<'a>(
 ) -> Result<Keyring<'a>> {
     let keyring = Keyring::new(packager.store)?;
     if let Some(key) = &subject.key {
-        keyring.import(read(packager.root, &key_path(key))?.as_bytes())?;
+        keyring.import(read_or_empty(packager.root, &key_path(key))?.as_bytes())?;
     }
     let packaging = std::iter::once(upload).chain(index.sources(&upload.name)).find_map(|upload| {
         let file = upload.files.iter().find(|file| file.name.contains(".debian.tar"))?;
@@ -98,7 +99,7 @@ fn keyring<'a>(
 /// Merges a key with its pinned copy, whose subkeys other sources may need.
 fn pin(packager: &Packager<'_>, keyring: &Keyring<'_>, key: &str, files: &mut Files) -> Result<()> {
     let path = key_path(key);
-    let pinned = files.get(&path).cloned().map_or_else(|| read(packager.root, &path), Ok)?;
+    let pinned = files.get(&path).cloned().map_or_else(|| read_or_empty(packager.root, &path), Ok)?;
     keyring.import(pinned.as_bytes())?;
     files.insert(path, keyring.export(key)?);
     Ok(())

@@ -7,8 +7,8 @@
 //! A comment in the definition settles a CVE too, but it changes the definition's digest, which needs new signatures.
 
 use cairn_build::seeds::generated::rows;
-use cairn_core::failure::{Result, doing};
-use cairn_core::tree::{Name, Package, read_text};
+use cairn_core::failure::Result;
+use cairn_core::tree::{Name, Package, read_or_empty};
 use std::path::Path;
 
 const FILE: &str = "settled.tsv";
@@ -18,7 +18,7 @@ pub struct Settled(Vec<(Name, String)>);
 
 impl Settled {
     pub fn read(root: &Path) -> Result<Settled> {
-        let text = read_text(root, FILE).map_err(doing(format!("read {FILE}")))?.unwrap_or_default();
+        let text = read_or_empty(root, FILE)?;
         let row = |fields: &[&str]| match *fields {
             [name, what, reason] if !reason.trim().is_empty() => Some((name.parse().ok()?, what.to_owned())),
             _ => None,

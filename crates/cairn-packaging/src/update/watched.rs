@@ -9,7 +9,7 @@ use crate::Packager;
 use cairn_build::seeds::generated::rows;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
-use cairn_core::tree::read_text;
+use cairn_core::tree::read_or_empty;
 use cairn_packed::archive::{self, Limits};
 use itertools::Itertools;
 use regex_lite::Regex;
@@ -27,7 +27,7 @@ struct Watch<'a> {
 
 /// Adds a remark for each watched name that the plan's sources have, and those that they replace do not.
 pub(super) fn remark(packager: &Packager<'_>, plan: &mut Plan) -> Result<()> {
-    let table = read_text(packager.root, FILE).map_err(doing(format!("read {FILE}")))?.unwrap_or_default();
+    let table = read_or_empty(packager.root, FILE)?;
     let mut watches = rows(FILE, &table, |fields| {
         let &[package, kind, paths, name] = fields else { return None };
         Some(Watch { package, kind, paths: Regex::new(paths).ok()?, name: Regex::new(name).ok()? })

@@ -9,7 +9,7 @@ use cairn_core::digest::Digest;
 use cairn_core::failure::{Failure, Result, doing};
 use cairn_core::reference;
 use cairn_core::text::redact;
-use cairn_core::tree::{Name, PACKAGE_NAMES, read_text};
+use cairn_core::tree::{Name, PACKAGE_NAMES, read_or_empty, read_text};
 use cairn_core::url::is_http;
 use cairn_fetch::git::Git;
 use cairn_fetch::program;
@@ -67,7 +67,7 @@ pub fn commit_time(root: &Path) -> String {
 
 /// Reads and checks `catalogue.toml`.
 pub fn team(root: &Path, gate: &Gate) -> Result<Team> {
-    let text = read_text(root, CATALOGUE).map_err(doing("read catalogue.toml"))?.unwrap_or_default();
+    let text = read_or_empty(root, CATALOGUE)?;
     let mut team: Team = cairn_trust::toml::read(&text).map_err(|why| {
         Failure::failed("cannot read catalogue.toml")
             .cause(why)

@@ -1,6 +1,7 @@
 //! `provenance/origins.tsv`: who vouches for the hash of each source.
 
 use cairn_build::seeds::generated::rows;
+use cairn_core::tree::read_or_empty;
 use cairn_core::{Digest, Result, text};
 use std::collections::BTreeMap;
 use std::fmt;
@@ -102,7 +103,7 @@ pub fn stem(file: &str) -> String {
 }
 
 pub fn read(root: &Path) -> Result<Origins> {
-    Ok(rows(FILE, &super::read(root, FILE)?, Origin::parse)?.into_iter().collect())
+    Ok(rows(FILE, &read_or_empty(root, FILE)?, Origin::parse)?.into_iter().collect())
 }
 
 /// Sorted by file name, so that a diff shows a release beside its predecessor.
