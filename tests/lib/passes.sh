@@ -3,6 +3,7 @@
 passes=tests/recorded-passes.tsv
 
 # fingerprint SUITE: a hash of its files, its `inputs`, and the definitions and digests behind what it `builds`.
+# A package's file opaque only describes its sources, and is left out.
 # Fails for a suite that declares neither, or is a security suite, and so always runs.
 fingerprint() {
     local paths packages='' name
@@ -14,7 +15,7 @@ fingerprint() {
     for name in $packages; do paths+=("packages/$name"); done
     [ ${#paths[@]} != 0 ] || return
     {
-        find "tests/$1" "${paths[@]}" -name __pycache__ -prune -o -xtype f -exec sha256sum {} +
+        find "tests/$1" "${paths[@]}" -name __pycache__ -prune -o -xtype f ! -name opaque -exec sha256sum {} +
         for name in $packages; do grep -F " ${name#*/} " "digests/${name%/*}.txt"; done
     } | LC_ALL=C sort | sha256sum | cut -c 1-64
 }
