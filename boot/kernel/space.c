@@ -1,6 +1,6 @@
 /* space.c: a program's addresses.
  *
- *     03fe0000  <- the stack  07fe0000  the program, then its heap ->      <- mmap  40000000
+ *     04020000  <- the stack  08020000  the program, then its heap ->      <- mmap  40000000
  *
  * Only a heap can grow beyond that, and its space is then called wide. Stage 0's tcc frees nothing, and needs 2.7 GiB of
  * addresses to compile musl.
@@ -16,9 +16,11 @@ enum {
     ENTRIES = 1024, NARROW_TABLES = 256, WIDE_TABLES = 768, NARROW_END = GIB
 };
 
-/* qemu caches a page's entry in one of as few as 64 places, chosen by the lowest bits of the page's number. If the stack
- * ended at a round address, as mmap's room does, a program's two busiest pages would keep evicting each other. */
-enum { STACK_TOP = 0x08000000 - 32 * PAGE, STACK_SIZE = 64 << 20, STACK_BOTTOM = STACK_TOP - STACK_SIZE };
+/* The stack begins in the program's page table, so that fork, exec and exit have one table less to go through.
+ *
+ * qemu caches a page's entry in one of as few as 64 places, chosen by the lowest bits of the page's number. If the stack
+ * began at a round address, as mmap does, a program's two busiest pages would keep evicting each other. */
+enum { STACK_TOP = 0x08000000 + 32 * PAGE, STACK_SIZE = 64 << 20, STACK_BOTTOM = STACK_TOP - STACK_SIZE };
 
 struct space {
     int users;                          /* more than one only between vfork and exec */
