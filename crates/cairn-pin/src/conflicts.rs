@@ -38,7 +38,7 @@ impl Project {
         };
         let is_ours = channel == "stable" || versions::is_in_series("rust", channel, version);
         (!is_ours).then(|| {
-            format!("{path} asks for Rust {channel}, but there is no rustup: the build uses {version}")
+            format!("{path} asks for Rust {channel}, but the image lacks rustup and will use {version}")
         })
     }
 
