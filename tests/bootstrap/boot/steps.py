@@ -4,6 +4,7 @@
     steps.py snapshots DIR         builds stage 1 on Linux, and after each proof saves all files as DIR/PROOF.tar
     steps.py boot DIR PROOF        starts qemu from that snapshot, proves it again, and runs to the next proof or the digest
     steps.py boot DIR PROOF LINUX  does the same on an i386 vmlinuz, to compare the times
+    steps.py finish DIR PROOF      starts as `boot` does, and runs through all later proofs to the digest
 
 Each RUN is followed by the CPU time that qemu took for it. On Linux only the walker is root, which chroot needs.
 
@@ -123,9 +124,9 @@ def on_linux(tree: support.Tree, linux: str) -> list[str]:
     return ["-kernel", linux, "-initrd", str(archive), "-append", "console=ttyS0 quiet panic=-1 rdinit=/walker"]
 
 
-def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
+def tree_from(folder: pathlib.Path, proof: str, last: int | None) -> support.Tree:
+    """Its disk unpacks the snapshot, and obeys the Containerfile from that proof to the line `last`, or to the end."""
     first = PROOFS[proof]
-    last = min((i for i in PROOFS.values() if i > first), default=None)
     tree = tree_with([
         f"FROM scratch AS {stage_at(proof)}", "COPY busybox snapshot.tar /", f'RUN ["/busybox", "sh", "-c", "{UNPACK}"]',
         *settings_at(proof),
@@ -140,8 +141,18 @@ def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
     (package / "busybox").chmod(0o755)
     tree.replace_stage0("\n".join(SMALLEST_IMAGE) + "\n")
     tree.write_disk()
+    return tree
+
+
+def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
+    last = min((i for i in PROOFS.values() if i > PROOFS[proof]), default=None)
+    tree = tree_from(folder, proof, last)
     built = watch([QEMU, tree.disk, *(on_linux(tree, linux) if linux else [])])
     return bool(built) if last else built == DIGEST
+
+
+def finish(folder: pathlib.Path, proof: str) -> bool:
+    return watch([QEMU, tree_from(folder, proof, None).disk]) == DIGEST
 
 
 if __name__ == "__main__":
@@ -150,6 +161,8 @@ if __name__ == "__main__":
             passed = snapshots(pathlib.Path(directory).resolve())
         case ["boot", directory, name, *kernel] if name in PROOFS and len(kernel) <= 1:
             passed = boot(pathlib.Path(directory), name, *kernel)
+        case ["finish", directory, name] if name in PROOFS:
+            passed = finish(pathlib.Path(directory), name)
         case _:
             sys.exit(f"{__doc__}\nThe proofs: {', '.join(PROOFS)}")
     print("passed" if passed else "failed")
