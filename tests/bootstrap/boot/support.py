@@ -45,7 +45,9 @@ def sources() -> pathlib.Path:
 
 
 def recorded_digest(name: str = "stage0") -> str:
-    return "sha256:" + re.search(rf"^(\w+) {name} ", (REPOSITORY / "digests/bootstrap.txt").read_text(), re.MULTILINE)[1]
+    found = re.search(rf"^(\w+) {name} ", (REPOSITORY / "digests/bootstrap.txt").read_text(), re.MULTILINE)
+    assert found, f"{name} has no recorded digest"
+    return f"sha256:{found[1]}"
 
 
 class Tree:

@@ -31,7 +31,8 @@ class Calls(unittest.TestCase):
     def test_no_call_is_left_out(self) -> None:
         program = "".join(path.read_text() for path in CALLS.glob("*.c"))
         numbers, number = {}, 0
-        for name, value in re.findall(r"(\w+)(?: = (\d+))?", re.search(r"enum \{\s*(EXIT =[^}]*)", program)[1]):
+        [names] = re.findall(r"enum \{\s*(EXIT =[^}]*)", program)
+        for name, value in re.findall(r"(\w+)(?: = (\d+))?", names):
             numbers[name] = number = int(value) if value else number + 1
         made = {numbers[name] for name in re.findall(r"\b(?:SYS|TRY)\(([A-Z]\w*)", program)}
         known = set(map(int, re.findall(r"\bn == (\d+)", (support.REPOSITORY / "boot/kernel/calls.c").read_text())))
