@@ -144,15 +144,15 @@ def tree_from(folder: pathlib.Path, proof: str, last: int | None) -> support.Tre
     return tree
 
 
-def boot(folder: pathlib.Path, proof: str, linux: str | None = None) -> bool:
-    last = min((i for i in PROOFS.values() if i > PROOFS[proof]), default=None)
+def proof_after(proof: str) -> int | None:
+    return min((i for i in PROOFS.values() if i > PROOFS[proof]), default=None)
+
+
+def boot(folder: pathlib.Path, proof: str, last: int | None, linux: str | None = None) -> bool:
+    """A run that stops at the line `last` builds a stand-in, so only one that goes to the end must give the digest."""
     tree = tree_from(folder, proof, last)
     built = watch([QEMU, tree.disk, *(on_linux(tree, linux) if linux else [])])
     return bool(built) if last else built == DIGEST
-
-
-def finish(folder: pathlib.Path, proof: str) -> bool:
-    return watch([QEMU, tree_from(folder, proof, None).disk]) == DIGEST
 
 
 if __name__ == "__main__":
@@ -160,9 +160,9 @@ if __name__ == "__main__":
         case ["snapshots", directory]:
             passed = snapshots(pathlib.Path(directory).resolve())
         case ["boot", directory, name, *kernel] if name in PROOFS and len(kernel) <= 1:
-            passed = boot(pathlib.Path(directory), name, *kernel)
+            passed = boot(pathlib.Path(directory), name, proof_after(name), *kernel)
         case ["finish", directory, name] if name in PROOFS:
-            passed = finish(pathlib.Path(directory), name)
+            passed = boot(pathlib.Path(directory), name, None)
         case _:
             sys.exit(f"{__doc__}\nThe proofs: {', '.join(PROOFS)}")
     print("passed" if passed else "failed")
