@@ -60,7 +60,7 @@ class Boot(unittest.TestCase):
 
     def test_the_sector_refuses_a_monitor_that_is_not_hexadecimal(self) -> None:
         self.change(b"\n66 31 ed ", b"\n66 31 eg ")
-        self.assertEqual(self.assert_stops(), "boot/run: the disk did not boot, or the time ran out\n")
+        self.assertEqual(self.assert_stops(), "boot/run: the disk did not boot, qemu was stopped, or the time ran out\n")
 
     def test_the_monitor_names_an_unknown_call(self) -> None:
         self.change(b"mov eax, 8; int 0x80; test eax, eax; js write_failed", b"mov eax, 9; int 0x80; test eax, eax; js write_failed")
