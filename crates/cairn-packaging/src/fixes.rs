@@ -68,10 +68,13 @@ impl Fixes {
 
     /// The CVEs that upstream has fixed in this release, and those of the patches that the definition takes.
     pub(crate) fn applied(&self, definition: &str) -> BTreeSet<String> {
-        let taken = self.taken(definition);
-        let mut cves = self.fixed_upstream();
-        cves.extend(taken.flat_map(|name| [self.cves_of(name), self.cves_in_changelog(name)].concat()));
-        cves
+        &self.fixed_upstream() | &self.patched_cves(definition)
+    }
+
+    /// The CVEs of the patches that the definition takes.
+    pub(crate) fn patched_cves(&self, definition: &str) -> BTreeSet<String> {
+        let cves = |name| [self.cves_of(name), self.cves_in_changelog(name)].concat();
+        self.taken(definition).flat_map(cves).collect()
     }
 
     /// The names of the patches that the definition applies.

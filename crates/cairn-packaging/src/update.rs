@@ -10,6 +10,7 @@
 //! settled     findings that somebody has looked at
 //! check       all of that for a tree: proposals, remarks, and what could not be checked
 //! plan        the files that a proposal changes, with `edit` for the text of each
+//! lost_fixes  the security patches that it must not drop
 //! records     the provenance of its new sources
 //! watched     the names that they add, if somebody must judge them
 //! batch       which fixes are built together, and in which order
@@ -24,6 +25,7 @@ pub mod commit;
 mod cves;
 mod debian;
 pub mod edit;
+mod lost_fixes;
 mod other_uploads;
 mod patches;
 pub mod plan;

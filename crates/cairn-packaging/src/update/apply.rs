@@ -3,7 +3,7 @@
 use super::batch::{self, Batch, Job};
 use super::commit::{self, Builder, Draft, Rejection};
 use super::plan::{Plan, Replacement, followers, plan};
-use super::{Proposal, records, watched};
+use super::{Proposal, lost_fixes, records, watched};
 use crate::Packager;
 use cairn_build::Engine;
 use cairn_core::branches::Branches;
@@ -124,6 +124,7 @@ impl Updater<'_> {
             packager.download(&one.new.url, &one.places, &one.new.checksum).map(drop)
         });
         downloads.into_iter().collect::<Result<()>>()?;
+        lost_fixes::refuse(packager, &mut plan)?;
         watched::remark(packager, &mut plan)?;
         let may_build = matches!(self.mode, Mode::Commit(_)) && !proposal.is_fix;
         records::extend(packager, self.engine, &mut plan, may_build);

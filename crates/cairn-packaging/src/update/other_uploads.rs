@@ -4,7 +4,7 @@
 //! the patch is right for another release takes a person to judge, so these are remarks and not proposals.
 
 use super::settled::Settled;
-use super::upstream::{Origin, Upstream};
+use super::upstream::{Download, Origin, Upstream};
 use super::{Proposal, cves, debian, patches};
 use crate::Packager;
 use crate::fixes::fit::{self, Files, Fit};
@@ -143,23 +143,8 @@ impl Search<'_> {
             return Ok(BTreeMap::new());
         }
         let patches = candidates.iter().flat_map(|candidate| &candidate.patches);
-        let wanted = BTreeSet::from_iter(patches.flat_map(|patch| fit::paths(patch)));
-        let (mut files, source) = (Files::new(), upstream.archive());
-        let archive = self.packager.download(&source.url, &[], &source.checksum)?;
-        archive::walk(archive, Limits::default(), &mut |path, content| {
-            let path = path.trim_start_matches("./");
-            let inner = path.split_once('/').map_or(path, |(_, inner)| inner);
-            let name = [inner, path].into_iter().find(|name| wanted.contains(name));
-            if name.is_some() || cves::is_notes(path) {
-                let mut bytes = Vec::new();
-                content.take(MAX_FILE).read_to_end(&mut bytes)?;
-                let text = String::from_utf8_lossy(&bytes).into_owned();
-                released.extend(if cves::is_notes(path) { cve_numbers(&text) } else { Vec::new() });
-                files.extend(name.map(|name| (name.to_owned(), text)));
-            }
-            Ok(())
-        })
-        .map_err(doing(format!("read {}", source.url)))?;
+        let (files, in_notes) = patched_files(self.packager, upstream.archive(), patches)?;
+        released.extend(in_notes);
         let mut missing = BTreeMap::new();
         for Candidate { cve, upload, patches } in candidates {
             // Upstream often fixes a fault in another way. But a patch that applies exactly outweighs its notes.
@@ -172,6 +157,32 @@ impl Search<'_> {
         }
         Ok(missing)
     }
+}
+
+/// The files of a source that some patches change, and the CVEs in its release notes.
+pub(super) fn patched_files<'a>(
+    packager: &Packager<'_>,
+    source: &Download,
+    patches: impl Iterator<Item = &'a &'a str>,
+) -> Result<(Files, Vec<String>)> {
+    let wanted = BTreeSet::from_iter(patches.flat_map(|patch| fit::paths(patch)));
+    let (mut files, mut released) = (Files::new(), Vec::new());
+    let archive = packager.download(&source.url, &[], &source.checksum)?;
+    archive::walk(archive, Limits::default(), &mut |path, content| {
+        let path = path.trim_start_matches("./");
+        let inner = path.split_once('/').map_or(path, |(_, inner)| inner);
+        let name = [inner, path].into_iter().find(|name| wanted.contains(name));
+        if name.is_some() || cves::is_notes(path) {
+            let mut bytes = Vec::new();
+            content.take(MAX_FILE).read_to_end(&mut bytes)?;
+            let text = String::from_utf8_lossy(&bytes).into_owned();
+            released.extend(if cves::is_notes(path) { cve_numbers(&text) } else { Vec::new() });
+            files.extend(name.map(|name| (name.to_owned(), text)));
+        }
+        Ok(())
+    })
+    .map_err(doing(format!("read {}", source.url)))?;
+    Ok((files, released))
 }
 
 fn is_stable(upload: &IndexEntry) -> bool {
