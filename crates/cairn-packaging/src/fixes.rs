@@ -32,8 +32,8 @@ pub struct Fixes {
 }
 
 impl Fixes {
-    /// Reads the archive; `None` if it is another one.
-    pub fn read(archive: impl Read) -> Result<Option<Fixes>, Error> {
+    /// Any other archive has no changelog and no patches, and so fixes nothing.
+    pub fn read(archive: impl Read) -> Result<Fixes, Error> {
         let mut fixes = Fixes::default();
         archive::walk(archive, Limits::default(), &mut |path, file| {
             let Some(name) = path.strip_prefix("debian/") else { return Ok(()) };
@@ -50,7 +50,7 @@ impl Fixes {
             *place = String::from_utf8_lossy(&bytes).into_owned();
             Ok(())
         })?;
-        Ok(Some(fixes).filter(|fixes| !fixes.changelog.is_empty()))
+        Ok(fixes)
     }
 
     /// The faults fixed since the release that the newest entry is about, without those that the definition's

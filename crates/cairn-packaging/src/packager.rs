@@ -1,5 +1,6 @@
 //! What `new` and `update` work with.
 
+use crate::fixes::Fixes;
 use cairn_core::atomic::write_whole;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
@@ -44,6 +45,11 @@ impl<'a> Packager<'a> {
             .filter(|url| uses_snapshots || snapshot::split(url).is_none())
             .collect();
         sources::open(self.store, self.fetcher, location, &more, checksum)
+    }
+
+    /// Reads Debian's packaging, which is downloaded like any source.
+    pub(crate) fn fixes(&self, location: &str, more: &[String], checksum: &Digest) -> Result<Fixes> {
+        Fixes::read(self.download(location, more, checksum)?).map_err(doing(format!("read {location}")))
     }
 
     /// For files that an index lists now. They are too many to ask of the snapshot archive.

@@ -171,7 +171,7 @@ fn missing_fixes(package: &Package, store: &Store) -> Vec<Finding> {
     for (checksum, source) in fixes {
         let Ok(file) = store.open_source(checksum) else { continue };
         // What cannot be read is said above.
-        let Ok(Some(fixes)) = Fixes::read(file) else { continue };
+        let Ok(fixes) = Fixes::read(file) else { continue };
         findings.extend(fixes.missing(&package.recipe.text).into_iter().map(|number| {
             let message = format!("{number} is fixed in {}, and not here", source.url.file_name());
             let hint =

@@ -4,7 +4,6 @@ use super::plan::Plan;
 use super::upstream::Upstream;
 use super::{Proposal, Release, patches};
 use crate::Packager;
-use crate::fixes::Fixes;
 use cairn_core::digest::Digest;
 use cairn_core::failure::{Result, doing};
 use cairn_core::text::cve_numbers;
@@ -31,11 +30,9 @@ pub fn of(packager: &Packager<'_>, proposal: &Proposal, plan: &Plan) -> Cves {
     for (upstream, release) in &proposal.moves {
         cves.is_incomplete |= cves.add_debian(packager, upstream, release, &plan.edits[0].text).is_err();
         for old in &upstream.files {
-            let Some(replacement) = plan.replacements.iter().find(|one| one.old == Some(old.checksum)) else {
-                continue;
-            };
+            let Some(successor) = plan.successor(&old.checksum) else { continue };
             let added = || -> Result<_> {
-                let new = in_notes(packager, &replacement.new.url, &replacement.new.checksum)?;
+                let new = in_notes(packager, &successor.url, &successor.checksum)?;
                 Ok(if new.is_empty() { new } else { &new - &in_notes(packager, &old.url, &old.checksum)? })
             };
             match added() {
@@ -61,9 +58,8 @@ impl Cves {
             return Ok(());
         };
         let path = upload.path(file);
-        let archive =
-            packager.download(&spelled(&path), &[packager.snapshot(upload.date, &path)], &file.digest)?;
-        let Some(fixes) = Fixes::read(archive).map_err(doing(format!("read {path}")))? else { return Ok(()) };
+        let fixes =
+            packager.fixes(&spelled(&path), &[packager.snapshot(upload.date, &path)], &file.digest)?;
         self.fixed.extend(fixes.fixed_since(|version| match &upstream.revision {
             Some(current) => compare(version, current).is_le(),
             None => compare(index::original(index::upstream(version)), &upstream.version).is_le(),

@@ -5,9 +5,9 @@ use super::plan::{Edit, Plan};
 use super::settled::Settled;
 use super::upstream::{self, Download, Upstream};
 use crate::Packager;
+use crate::fixes::PACKAGING;
 use crate::fixes::fit::{self, Fit};
-use crate::fixes::{Fixes, PACKAGING};
-use cairn_core::failure::{Failure, Result, doing};
+use cairn_core::failure::{Failure, Result};
 
 /// Fails if the plan drops one of Debian's security patches that applies exactly to the new source.
 pub(super) fn refuse(packager: &Packager<'_>, plan: &mut Plan) -> Result<()> {
@@ -31,12 +31,8 @@ pub(super) fn refuse(packager: &Packager<'_>, plan: &mut Plan) -> Result<()> {
 }
 
 fn lost(packager: &Packager<'_>, plan: &Plan, edit: &Edit, upstream: &Upstream) -> Result<Vec<String>> {
-    let successor =
-        |old: &Download| Some(&plan.replacements.iter().find(|one| one.old == Some(old.checksum))?.new);
-    let read = |file: &Download| {
-        let archive = packager.download(&file.url, &[], &file.checksum)?;
-        Fixes::read(archive).map(Option::unwrap_or_default).map_err(doing(format!("read {}", file.url)))
-    };
+    let successor = |old: &Download| plan.successor(&old.checksum);
+    let read = |file: &Download| packager.fixes(&file.url, &[], &file.checksum);
     let Some(packaging) = upstream.files.iter().find(|file| file.url.contains(PACKAGING)) else {
         return Ok(Vec::new());
     };

@@ -7,8 +7,8 @@ use super::settled::Settled;
 use super::upstream::{Download, Origin, Upstream};
 use super::{Proposal, cves, debian, patches};
 use crate::Packager;
+use crate::fixes::PACKAGING;
 use crate::fixes::fit::{self, Files, Fit};
-use crate::fixes::{Fixes, PACKAGING};
 use cairn_core::failure::{Result, doing};
 use cairn_core::text::cve_numbers;
 use cairn_core::tree::{Name, Package};
@@ -119,8 +119,7 @@ impl Search<'_> {
         for (checksum, source) in &package.needs.sources {
             if source.url.file_name().starts_with(&format!("{}_", upstream.name))
                 && source.url.file_name().contains(PACKAGING)
-                && let Ok(file) = self.packager.download(&source.url.to_string(), &[], checksum)
-                && let Ok(Some(fixes)) = Fixes::read(file)
+                && let Ok(fixes) = self.packager.fixes(&source.url.to_string(), &[], checksum)
             {
                 cves.extend(fixes.applied(definition));
                 patches.extend(fixes.taken_texts(definition));

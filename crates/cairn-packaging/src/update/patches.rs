@@ -66,7 +66,7 @@ pub(super) fn packaging(upload: &IndexEntry) -> Option<&File> {
 
 pub(super) fn download(packager: &Packager<'_>, upload: &IndexEntry) -> Option<Fixes> {
     let file = packaging(upload)?;
-    Fixes::read(packager.download(&spelled(&upload.path(file)), &[], &file.digest).ok()?).ok()?
+    packager.fixes(&spelled(&upload.path(file)), &[], &file.digest).ok()
 }
 
 /// Whether Debian has changed a release since it first uploaded it.

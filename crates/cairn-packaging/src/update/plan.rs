@@ -37,6 +37,13 @@ pub struct Plan {
     pub(crate) replacements: Vec<Replacement>,
 }
 
+impl Plan {
+    /// The file that takes the place of the one with this hash.
+    pub(super) fn successor(&self, old: &Digest) -> Option<&Download> {
+        Some(&self.replacements.iter().find(|one| one.old == Some(*old))?.new)
+    }
+}
+
 /// The change to one definition.
 pub struct Edit {
     pub package: Name,

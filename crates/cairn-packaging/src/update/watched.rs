@@ -39,9 +39,9 @@ pub(super) fn remark(packager: &Packager<'_>, plan: &mut Plan) -> Result<()> {
     let sources = plan.edits.iter().flat_map(|edit| &packager.tree.packages[&edit.package].needs.sources);
     let (mut old, mut new) = (BTreeSet::new(), BTreeSet::new());
     for (checksum, source) in sources.unique_by(|(checksum, _)| *checksum) {
-        if let Some(replacement) = plan.replacements.iter().find(|one| one.old == Some(*checksum)) {
+        if let Some(successor) = plan.successor(checksum) {
             old.extend(names(packager, &watches, &source.url.to_string(), checksum)?);
-            new.extend(names(packager, &watches, &replacement.new.url, &replacement.new.checksum)?);
+            new.extend(names(packager, &watches, &successor.url, &successor.checksum)?);
         }
     }
     // An empty list would look like good news when upstream has only moved a file.
